@@ -5,9 +5,9 @@ import { makePrinter } from '../../src/cli/io/printer.ts';
 import { runCli } from '../../src/cli/program.ts';
 import { memoryTerminal, zablab } from '../support/command-line.ts';
 
-function print(text, { isUnderNpx = true, isData = false, stream = 'out' } = {}) {
+function print(text: string, { isUnderNpx = true, isData = false, stream = 'out' } = {}) {
   const printed = { out: '', err: '' };
-  makePrinter({ ...memoryTerminal(printed), isUnderNpx }, () => isData)[stream](text);
+  makePrinter({ ...memoryTerminal(printed), isUnderNpx }, () => isData)[stream as 'out' | 'err' | 'data'](text);
   return printed.out + printed.err;
 }
 

@@ -51,7 +51,8 @@ test("a site that an instructor publishes has Zablab's license and notice", () =
 });
 
 test('a suggested command starts with npx exactly if the real npx ran Zablab', () => {
-  const run = (command, ...args) => execFileSync(command, [...args, 'run', 'basics/watch'], { cwd: project, encoding: 'utf8' });
+  const run = (command: string, ...args: string[]) =>
+    execFileSync(command, [...args, 'run', 'basics/watch'], { cwd: project, encoding: 'utf8' });
   expect(run('npx', '--offline', 'zablab')).toContain('To rerun: npx zablab run ');
   expect(run(join(project, 'node_modules/.bin/zablab'))).toContain('To rerun: zablab run ');
 });

@@ -115,7 +115,7 @@ test.for([
   ['network: { loss: 90% }', 'wait: 1s', 'network: { loss: 0% }'],
   ['{ network: { loss: 60% }, for: 1s }', 'wait: 1s'],
   ['{ link: { from: a, to: s1, loss: 60% }, for: 1s }', 'wait: 1s'],
-])("after %s ends, a write waits only for TCP's next timeout", ([loss, ...rest]) => {
+])("after %s ends, a write waits only for TCP's next timeout", ([loss = '', ...rest]) => {
   const setup = 'timing: realistic\nensemble: { servers: 1 }\nclients: [{ name: a, timeout: 40s }]';
   const writes = [1, 2, 3].map((n) => `{ a: create /k${n}, async: true }`);
   // A timeout doubles, so the one that's pending after a second of losses ends within another 1.2 s.
