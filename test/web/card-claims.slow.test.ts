@@ -73,6 +73,11 @@ function startAlone(session: Session, node: number, faults: readonly string[] = 
   const { name } = serverView(copy.cursor.ensemble, node);
   for (const verb of [...faults, 'isolate', 'start']) performClick(copy, JSON.stringify({ [verb]: name }), copy.time);
   moveTo(copy, { time: copy.time + 50_000 });
+  // The script's `heal` may have let it rejoin since.
+  const loaded = activeBranch(copy).eventLog.entries.find(
+    (entry) => entry.event > cursorEvent(session) && entry.node === node && entry.notes.some(({ type }) => type === 'recovered'),
+  );
+  if (loaded !== undefined) moveTo(copy, { event: loaded.event });
   return copy;
 }
 

@@ -28,7 +28,7 @@ const SEEDS = Array.from({ length: repeats(60, 4) }, (_, i) => i + 1);
 const PRESSES_MAX = 40;
 /** Longer than the timeouts of a script's remaining lines. */
 const END_US = 100e6;
-const SCRIPT_WORDS = /script|until:|expect|That's the end|no effect/;
+const SCRIPT_WORDS = /script|until:|\bexpect|That's the end|no effect:/;
 
 const stateOf = (session: Session): State => ({ ...INITIAL_STATE, ...frameAt(session, NOTHING), run: runInfo(session) });
 

@@ -128,7 +128,9 @@ test('a follower that misses a proposal is headlined as that, and not as an inte
 test('a write that its client saw early is not reported as lost when the same leader is elected again', async () => {
   const { mutations } = await settingsFor("export const leaderAppliesAt = 'proposal';");
   for (let seed = 1; seed <= repeats(100, 10); seed++) {
+    // On a fast network, the commit can overtake the early reply.
     const text = `seed: ${seed}
+network: { latency: 10ms }
 clients: [{ name: alice, servers: [s3] }]
 script: [until: all serving, kill: s2, alice: create /a, wait: ${seed * 30}ms, kill: s1, until: s3 is LOOKING, start: s2, until: s3 is LEADING, wait: 1s]`;
     const { properties } = runToEnd(openRun(parseScenario(text, 'early'), { mutations }));

@@ -22,6 +22,7 @@ import { NOTHING } from './moment.ts';
 type Note<Type> = Extract<EventNote, { type: Type }>;
 interface Entry<Type = EventNote['type']> {
   readonly event: number;
+  readonly at: number;
   readonly node: number;
   readonly note: Note<Type>;
 }
@@ -69,7 +70,7 @@ script: [{ until: all serving }, { bob: create /traffic }, { workload: { clients
     if (actor === 'disk') diskEvents.push({ event, node });
     for (const note of notesOf(ensemble.world.record)) {
       if (!trace.has(note.type)) trace.set(note.type, []);
-      trace.get(note.type)!.push({ event, node, note });
+      trace.get(note.type)!.push({ event, at: ensemble.world.now, node, note });
     }
     if (effect?.type === 'send' && effect.packet.type === 'ACK') sends.push({ event, node, packet: effect.packet });
   };
@@ -158,9 +159,11 @@ test('the messages of the steps are those of Alice’s writes, and none of the t
   let background = 0;
   for (const { seed, rests, find } of runs()) {
     const paths = new Map(find('broadcast').map(({ note }) => [zxidText(note.zxid), pathOf(note.txn)]));
-    for (const { stage } of rests.map(({ frame }) => frame))
-      for (const { type, zxid, from, to, title, isFollowed, family } of stage.messages) {
-        const isServing = stage.servers.every(({ node, serving }) => serving || (node !== from && node !== to));
+    for (const { stage, cursor } of rests.map(({ frame }) => frame))
+      for (const { type, zxid, from, to, title, isFollowed, family, sentAt } of stage.messages) {
+        // A proposal to a learner that was still joining belongs to its synchronization.
+        const wasJoining = find('serving', cursor.event).some(({ node, at }) => node === to && at > sentAt);
+        const isServing = !wasJoining && stage.servers.every(({ node, serving }) => serving || (node !== from && node !== to));
         const path = type === 'OP' ? title.split(' ')[1] : family === 'broadcast' && isServing ? paths.get(zxid ?? '') : undefined;
         if (path === '/traffic') background++;
         if (path !== undefined && isFollowed !== (path !== '/traffic')) wrong.push({ seed, title, isFollowed });
