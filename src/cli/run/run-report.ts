@@ -81,6 +81,7 @@ export function formatClosingLines(
 
 const FAILURES_SHOWN = 3;
 const WARNINGS_SHOWN = 5;
+const SAVED_CODE_NOTICE = 'This run uses the code that is saved in the scenario. To test your later edits, grade or hunt again.';
 
 /** Returns the verdict, and what went wrong. It opens the output, and it's all that `--quiet` prints. */
 export function formatRunAnswer(run: Run, played: ExecutedRun, known: ReleaseBugs | null, terminal: Terminal): string {
@@ -91,7 +92,7 @@ export function formatRunAnswer(run: Run, played: ExecutedRun, known: ReleaseBug
     played.isComplete && played.result.violation === null ? describeEndState(findEndState(run.ensemble, run.monitor.checker)) : [];
   const lines = [
     ...state.map((text) => `At the end: ${escapeControlChars(text)}`),
-    ...(!played.result.ok && runsSavedCode(run) ? ['This run uses the code that is saved in the scenario, not your source file.'] : []),
+    ...(!played.result.ok && runsSavedCode(run) ? [SAVED_CODE_NOTICE] : []),
     ...warnings.slice(0, WARNINGS_SHOWN).map(formatWarning),
     ...more,
   ];
