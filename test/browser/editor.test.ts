@@ -127,6 +127,29 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
+  test('completion catches up with what was typed while the worker was busy', async () => {
+    const page = await openAt(100);
+    await openScript(page);
+    await page.evaluate(() => {
+      const send = Reflect.get(Worker.prototype, 'postMessage') as (this: Worker, message: unknown) => void;
+      Worker.prototype.postMessage = function (message: { assist?: { kind: string } }): void {
+        if (message.assist?.kind !== 'suggest') return send.call(this, message);
+        Worker.prototype.postMessage = send;
+        document.body.classList.add('is-held');
+        addEventListener('release', () => send.call(this, message), { once: true });
+      };
+    });
+    // There's nothing to suggest on an empty line.
+    await rewrite(page, 'name: mine\nscript:\n  - kill: leader\n');
+    await page.locator('.is-held').waitFor();
+
+    await page.keyboard.type('  - lin');
+    await editor(page).getByText('- lin').first().waitFor();
+    await page.evaluate(() => dispatchEvent(new Event('release')));
+    await page.getByRole('option', { name: /^link/ }).waitFor();
+    expect(problems).toEqual([]);
+  });
+
   test('completion shows its whole help inside the editor, and Tab inserts the example', async () => {
     const page = await openAt(100);
     await openScript(page);

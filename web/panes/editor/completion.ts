@@ -23,9 +23,12 @@ export const COMPLETION_EXTENSION: Extension = [
   keymap.of([{ key: 'Tab', run: insertExample }]),
 ];
 
-async function complete({ state, pos, explicit }: CompletionContext): Promise<CompletionResult | null> {
+async function complete({ state, pos, explicit }: CompletionContext): Promise<CompletionResult> {
   const suggestions = await fetchSuggestions(state.doc.toString(), pos);
-  if (suggestions === null || (!explicit && suggestions.from === pos && suggestions.isNeeded !== true)) return null;
+  if (suggestions === null || (!explicit && suggestions.from === pos && suggestions.isNeeded !== true)) {
+    // After an empty list, the editor asks again about anything that was typed meanwhile. After null, it doesn't.
+    return { from: pos, options: [] };
+  }
   return { from: suggestions.from, options: suggestions.options.map(toCompletion), validFor: /^[\w.-]*$/ };
 }
 
