@@ -19,6 +19,8 @@ export async function serveFolder(folder: string, path = '/'): Promise<StaticHos
     if (url.startsWith(path)) files(request, response, refuse);
     else refuse();
   });
+  // Closing an idle connection could reset a request that's already on its way.
+  server.keepAliveTimeout = 0;
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const bound = server.address();
   if (typeof bound !== 'object' || bound === null) throw new Error('the server has no port');
