@@ -8,6 +8,9 @@ clients:
 script:
   - until: all serving
     within: 5s
+  - until: alice is connected
+  # Once the followers have the same log, their IDs decide the next election.
+  - wait: 1s
   - kill: leader
     as: highest
   - until: new leader
