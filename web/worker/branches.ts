@@ -10,7 +10,15 @@ import { clickText } from '../text/injected-faults.ts';
 export function beginBranch(session: Session): void {
   const left = activeBranch(session);
   const from = cursorEvent(session);
-  session.branches.push({ ...left, ...forkBranchAt(left, from), id: session.nextId, name: '', parent: session.active, from });
+  session.branches.push({
+    ...left,
+    ...forkBranchAt(left, from),
+    id: session.nextId,
+    name: '',
+    parent: session.active,
+    from,
+    isFromUndo: false,
+  });
   session.nextId += 1;
   session.active = session.branches.length - 1;
   session.cursor = activeBranch(session).simulation;
@@ -95,11 +103,12 @@ export function undoAction(session: Session, before: number): void {
   if (last === undefined) return;
 
   const parent = session.branches[branch.parent];
-  if (parent !== undefined && branch.from === last.after && !hasActionAt(parent, last)) {
+  if (parent !== undefined && branch.from === last.after && !branch.isFromUndo && !hasActionAt(parent, last)) {
     chooseBranch(session, branch.parent, last.after);
   } else {
     goTo(session, last.after);
     beginBranch(session);
+    activeBranch(session).isFromUndo = true;
     // Chaos would repeat a fault that was just undone.
     activeBranch(session).chaos = null;
   }
