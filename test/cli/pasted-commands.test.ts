@@ -27,10 +27,19 @@ test.for(['   0.447  alice  set /a "Try: zablab run a.yaml"', 'zablab: run: need
   expect(print(text)).toBe(text);
 });
 
-test.for(['run --sed 1 basics/watch', 'lab start raft', 'run missing.yaml'])('the advice after `npx zablab %s` has npx', async (line) => {
+test.for(['run --sed 1 basics/watch', 'lab start raft', 'run missing.yaml', 'basics/watch'])(
+  'the advice after `npx zablab %s` has npx',
+  async (line) => {
+    const printed = { out: '', err: '' };
+    await runCli(line.split(' '), { ...memoryTerminal(printed), isUnderNpx: true });
+    expect(printed.err).toContain('`npx zablab ');
+  },
+);
+
+test('`npx zablab` alone suggests commands with npx', async () => {
   const printed = { out: '', err: '' };
-  await runCli(line.split(' '), { ...memoryTerminal(printed), isUnderNpx: true });
-  expect(printed.err).toContain('`npx zablab ');
+  await runCli([], { ...memoryTerminal(printed), isUnderNpx: true });
+  expect(printed.err).toMatch(/^(npx zablab .*\n)+$/);
 });
 
 test('help is the same under npx', async () => {

@@ -4,7 +4,7 @@ import { stripVTControlCharacters } from 'node:util';
 /** The command alone, or after a label such as "To rerun:". */
 const COMMAND_LINE = /^\s*(?:[A-Z][\w ]*: )?(?:npx )?zablab [a-z]+ (?!.* {2})/;
 /** A command within a sentence, such as "Run `zablab lab list` to see their subjects." */
-const ADVISED_COMMAND = /(?<=\b(?:run|see|use) `)zablab /gi;
+const ADVISED_COMMAND = /(?<=(?:^| )`)zablab /g;
 
 export function isCommandLine(line: string): boolean {
   return COMMAND_LINE.test(stripVTControlCharacters(line));
