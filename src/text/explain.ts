@@ -42,6 +42,7 @@ export const DIFFERENCE_TEXT = {
   needsAllFixes: "That fix alone isn't enough, because the run then meets another bug. With all fixes, no invariant is violated.",
   violated: (properties: readonly string[]): string =>
     properties.length === 0 ? 'no invariant is violated' : `${properties.join(', ')} ${properties.length === 1 ? 'is' : 'are'} violated`,
+  failedExpectations: (count: number): string => `no invariant is violated, but the run fails ${pluralize(count, 'expectation')}`,
   differingRule: (name: string): string => `The rule that differs is ${name}:`,
   ownChange: (name: string): string => `The change (${name}) is:`,
   moreLines: (count: number): string => `… and ${pluralize(count, 'more line')}`,

@@ -42,6 +42,15 @@ test('before the first difference both runs have the same events', () => {
   expect(left.at(-1)).not.toBe(right.at(-1));
 });
 
+test('the outcome counts failed expectations, unless a violation tells the runs apart', () => {
+  const text = readFileSync(new URL('zookeeper-4712.yaml', folder), 'utf8').replace(/^expect:\n/m, '$&  - leader is FOLLOWING\n');
+  const report = differenceReport(findFirstDifference(parseScenario(text, 'mine.yaml'))!);
+  expect(differenceText(report, null, 'outcome')).not.toContain('expectation');
+
+  const harmless = { ...report, mutated: { ...report.mutated, violated: [] } };
+  expect(differenceText(harmless, null, 'outcome')).toContain('fix  no invariant is violated, but the run fails 1 expectation (');
+});
+
 test('a run without the bug has no difference', () => {
   expect(findFirstDifference(read('zookeeper-4712.yaml'), { mutations: [] })).toBeNull();
 });

@@ -16,6 +16,8 @@ const side = z.strictObject({
   servers: z.array(z.strictObject({ name: z.string(), is: z.string() })).readonly(),
   /** Properties that this run violates by its end. */
   violated: z.array(z.string()).readonly(),
+  /** Number of the scenario's expectations that this run doesn't meet. */
+  failedExpectations: z.int().nonnegative(),
   events: z.int().nonnegative(),
 });
 

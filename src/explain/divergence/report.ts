@@ -23,6 +23,8 @@ export interface DifferenceSideReport {
   readonly changes: readonly string[];
   readonly servers: readonly { readonly name: string; readonly is: string }[];
   readonly violated: readonly string[];
+  /** Number of the scenario's expectations that the run doesn't meet. */
+  readonly failedExpectations: number;
   readonly events: number;
 }
 
@@ -91,6 +93,7 @@ function sideReport(side: RunAtDifference, changes: readonly string[]): Differen
     changes,
     servers: after.servers.map(({ node, name }) => ({ name, is: serverText(side, node) })),
     violated: result.properties.filter(({ status }) => status === 'violated').map(({ id }) => id),
+    failedExpectations: result.expectations.filter(({ ok }) => !ok).length,
     events: result.events,
   };
 }
@@ -146,11 +149,16 @@ export function differenceText(
     ...(level === 'detail' ? detailLines(first, decisive, sides) : []),
     ...(level === 'rule' ? summaryLines(decisive ?? first, sides) : []),
     `${WORDS.outcome}:`,
-    ...[first.mutated, first.fixed].map(
-      (side, i) => `  ${paddedNames(sides)[i]}  ${WORDS.violated(side.violated.map(invariantLabel))} (${WORDS.setting(side)})`,
-    ),
+    ...[first.mutated, first.fixed].map((side, i) => `  ${paddedNames(sides)[i]}  ${outcomeText(side, first)} (${WORDS.setting(side)})`),
   ];
   return `${lines.map((line) => escapeControlChars(line)).join('\n')}\n`;
+}
+
+/** Expectations count only if neither run has a violation, because a bug's scenario expects what the bug does. */
+function outcomeText({ violated, failedExpectations }: DifferenceSideReport, { mutated, fixed }: DifferenceReport): string {
+  const hasViolation = mutated.violated.length > 0 || fixed.violated.length > 0;
+  if (hasViolation || failedExpectations === 0) return WORDS.violated(violated.map(invariantLabel));
+  return WORDS.failedExpectations(failedExpectations);
 }
 
 function paddedNames({ mutated, fixed }: SideNames): [string, string] {
