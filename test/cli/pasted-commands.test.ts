@@ -23,7 +23,12 @@ test.for([{ isUnderNpx: false }, { isData: true }, { stream: 'data' }])('a comma
   expect(print('zablab run a.yaml\n', how)).toBe('zablab run a.yaml\n');
 });
 
-test.for(['   0.447  alice  set /a "Try: zablab run a.yaml"', 'zablab: run: needs <scenario>.'])("%j isn't a command", (text) => {
+test.for([
+  '   0.447  alice  set /a "Try: zablab run a.yaml"',
+  '   0.447  -- Now run `zablab list`.',
+  'Expected "run `zablab list` now".',
+  'zablab: run: needs <scenario>.',
+])("%j isn't a command", (text) => {
   expect(print(text)).toBe(text);
 });
 
