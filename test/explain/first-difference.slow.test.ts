@@ -51,6 +51,12 @@ test('the outcome counts failed expectations, unless a violation tells the runs 
   expect(differenceText(harmless, null, 'outcome')).toContain('fix  no invariant is violated, but the run fails 1 expectation (');
 });
 
+test("a fix isn't blamed for a scenario that expects the bug", () => {
+  const report = differenceReport(findFirstDifference(read('../releases/pending-acl-ignored.yaml'))!);
+  expect(report.fixed.failedExpectations).toBe(1);
+  expect(differenceText(report, null, 'outcome')).not.toContain('expectation');
+});
+
 test('a run without the bug has no difference', () => {
   expect(findFirstDifference(read('zookeeper-4712.yaml'), { mutations: [] })).toBeNull();
 });

@@ -154,10 +154,10 @@ export function differenceText(
   return `${lines.map((line) => escapeControlChars(line)).join('\n')}\n`;
 }
 
-/** Expectations count only if neither run has a violation, because a bug's scenario expects what the bug does. */
-function outcomeText({ violated, failedExpectations }: DifferenceSideReport, { mutated, fixed }: DifferenceReport): string {
-  const hasViolation = mutated.violated.length > 0 || fixed.violated.length > 0;
-  if (hasViolation || failedExpectations === 0) return WORDS.violated(violated.map(invariantLabel));
+/** Expectations count only if they're how the buggy run fails, because a bug's own scenario expects what the bug does. */
+function outcomeText({ violated, failedExpectations }: DifferenceSideReport, { mutated }: DifferenceReport): string {
+  const failsByExpectations = mutated.violated.length === 0 && mutated.failedExpectations > 0;
+  if (!failsByExpectations || violated.length > 0 || failedExpectations === 0) return WORDS.violated(violated.map(invariantLabel));
   return WORDS.failedExpectations(failedExpectations);
 }
 
