@@ -4,6 +4,7 @@ import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
 import { isDemonstration } from '../../src/scenario/demonstration.ts';
+import { isSuperseded } from '../../src/scenario/legacy-names.ts';
 import { resizeEnsemble } from '../../src/scenario/resize.ts';
 import { parse } from 'yaml';
 import { clientMenu, messageMenu, serverMenu } from '../../web/panes/ensemble/menus.ts';
@@ -82,7 +83,8 @@ function findBlemishes(session: Session): string[] {
 test('the built-in scenarios with the form of a demonstration are those that Story offers', () => {
   const ids = readdirSync('scenarios', { recursive: true, encoding: 'utf8' }).flatMap((file) => /^(.*)\.yaml$/.exec(file)?.[1] ?? []);
   const found = ids.filter((id) => scenarioText(id).includes('say:') && isDemonstration(parse(scenarioText(id))));
-  expect(found.map((id) => id.replace('\\', '/')).toSorted()).toEqual(OFFERED.toSorted());
+  const current = found.map((id) => id.replace('\\', '/')).filter((id) => !isSuperseded(id));
+  expect(current.toSorted()).toEqual(OFFERED.toSorted());
 });
 
 test.for(OFFERED)('no action at any step spoils %s', (id) => {
