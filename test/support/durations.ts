@@ -1,11 +1,32 @@
-// How long the long test files take. The figures are committed, because Vitest's own are missing from a fresh clone.
+// What each test file costs, and what they may cost together. The figures are committed, so that a test can check their sum without timing anything.
 
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import type { Reporter, TestModule } from 'vitest/node';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { tierOf } from './tiers.ts';
 
-/** Seconds by path. */
-export type Durations = Readonly<Record<string, number>>;
+/** Seconds on the reference machine, on which `zablab bench` gives 230,000 events a second. */
+export interface Duration {
+  /** CPU time in CI, with child processes. */
+  readonly cpu: number;
+  /** Only for ordering, because files that wait for real servers take longer than their CPU time. */
+  readonly wall?: number;
+  /** CPU time in `npm run test:all`, if that runs more of the file. */
+  readonly full?: number;
+}
+
+export type Durations = Readonly<Record<string, Duration>>;
+
+declare module 'vitest' {
+  interface TaskMeta {
+    cpuSeconds?: number;
+    calibrationSeconds?: number;
+    longBecause?: string;
+  }
+}
+
+export const SAVES_DURATIONS = process.env['ZABLAB_SAVE_DURATIONS'] === '1';
+
+/** What a file counts as until it has an entry. */
+const DEFAULT_SECONDS = { quick: 1, long: 20 };
 
 const FILE = 'test/support/durations.json';
 
@@ -13,21 +34,17 @@ export function readDurations(): Durations {
   return JSON.parse(readFileSync(FILE, 'utf8')) as Durations;
 }
 
-/** Returns the expected seconds. A new file outside the quick tier may be long, so it starts early. */
-export function expectedSeconds(durations: Durations, path: string): number {
-  return durations[path] ?? (tierOf(path) === 'quick' ? 0 : 60);
+/** Writes one line per file, so that two changes rarely conflict. */
+export function writeDurations(durations: Durations): void {
+  const lines = Object.entries(durations)
+    .toSorted(([a], [b]) => (a < b ? -1 : 1))
+    .map(([path, duration]) => {
+      const fields = Object.entries(duration).map(([name, seconds]) => `"${name}": ${seconds}`);
+      return `  "${path}": { ${fields.join(', ')} }`;
+    });
+  writeFileSync(FILE, `{\n${lines.join(',\n')}\n}\n`);
 }
 
-/** Saves the durations of the files that passed, and keeps those of the files that didn't run. */
-export class DurationsReporter implements Reporter {
-  onTestRunEnd(modules: readonly TestModule[]): void {
-    const measured = modules
-      .filter((module) => module.ok())
-      .map((module) => [module.relativeModuleId, Math.round(module.diagnostic().duration / 1000)] as const);
-
-    const entries = Object.entries({ ...readDurations(), ...Object.fromEntries(measured) })
-      .filter(([path, seconds]) => existsSync(path) && seconds !== expectedSeconds({}, path))
-      .toSorted(([a], [b]) => (a < b ? -1 : 1));
-    writeFileSync(FILE, `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`);
-  }
+export function durationOf(durations: Durations, path: string): Duration {
+  return durations[path] ?? { cpu: tierOf(path) === 'quick' ? DEFAULT_SECONDS.quick : DEFAULT_SECONDS.long };
 }

@@ -1,12 +1,22 @@
-// Tests that repeat one check over many seeds try a fixed sample of them, except under `npm run test:all`.
+// Decides what CI runs, and what it leaves to the full run (`npm run test:all`). Samples are fixed, because one that rotated would fail a change
+// for somebody else's bug.
 
-const TRIES_ALL = process.env['ZABLAB_ALL_SEEDS'] === '1';
+export const IS_FULL_RUN = process.env['ZABLAB_ALL_SEEDS'] === '1';
 
 /** Returns how often to repeat a check. */
-export const repeats = (all: number, sample: number): number => (TRIES_ALL ? all : sample);
+export const repeats = (all: number, sample: number): number => (IS_FULL_RUN ? all : sample);
 
 /** Returns the first of the seeds, or all of them. */
 export const sampleOf = <T>(seeds: readonly T[], count: number): T[] => seeds.slice(0, repeats(seeds.length, count));
 
 /** Returns every nth case, or all of them. Tests that differ only in their offset cover every case between them. */
-export const everyNth = <T>(cases: readonly T[], n: number, offset = 0): T[] => cases.filter((_, i) => TRIES_ALL || i % n === offset % n);
+export const everyNth = <T>(cases: readonly T[], n: number, offset = 0): T[] => cases.filter((_, i) => IS_FULL_RUN || i % n === offset % n);
+
+/** Returns the cases that CI keeps, such as those that have ever failed, or all of them. */
+export const sampleWhere = <T>(cases: readonly T[], isKept: (each: T, index: number) => boolean): T[] =>
+  cases.filter((each, i) => IS_FULL_RUN || isKept(each, i));
+
+/** Defines tests, or makes assertions, that only the full run has. A file must keep at least one test outside of it. */
+export function inFullRun(body: () => void): void {
+  if (IS_FULL_RUN) body();
+}

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { expectedSeconds, readDurations } from './durations.ts';
+import { durationOf, readDurations } from './durations.ts';
 
 /**
  * Starts long files first; otherwise the last of them would run alone while other cores are idle. Files with a process of their own come
@@ -9,8 +9,10 @@ import { expectedSeconds, readDurations } from './durations.ts';
 export class LongestFirst extends BaseSequencer {
   override sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const durations = readDurations();
-    const secondsOf = ({ moduleId, project }: TestSpecification): number =>
-      expectedSeconds(durations, posix.relative(project.config.root, moduleId));
+    const secondsOf = ({ moduleId, project }: TestSpecification): number => {
+      const { cpu, wall = cpu } = durationOf(durations, posix.relative(project.config.root, moduleId));
+      return wall;
+    };
     const groupOf = ({ project }: TestSpecification): number => (project.config.isolate ? 0 : 1);
 
     return Promise.resolve(files.toSorted((a, b) => groupOf(a) - groupOf(b) || secondsOf(b) - secondsOf(a)));

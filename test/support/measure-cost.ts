@@ -1,0 +1,30 @@
+// Runs before each test file, and attaches the CPU time of the file and its tests to their results, for cost-reporter.ts.
+
+import { afterAll, afterEach, beforeAll, TestRunner } from 'vitest';
+import { calibrationSeconds, cpuSeconds } from './cpu-time.ts';
+import { SAVES_DURATIONS } from './durations.ts';
+import { tierOf } from './tiers.ts';
+
+const { file } = TestRunner.getCurrentSuite();
+const fileStart = cpuSeconds();
+
+afterAll(() => {
+  file.meta.cpuSeconds = cpuSeconds() - fileStart;
+  // Each file calibrates, so that the calibration meets the same load as the tests.
+  if (SAVES_DURATIONS) file.meta.calibrationSeconds = Math.min(calibrationSeconds(), calibrationSeconds());
+});
+
+// A reading takes milliseconds, which is more than most quick tests do.
+if (tierOf(file.name) !== 'quick') {
+  let testStart = fileStart;
+
+  beforeAll(() => {
+    testStart = cpuSeconds();
+  });
+
+  afterEach(({ task }) => {
+    const now = cpuSeconds();
+    task.meta.cpuSeconds = now - testStart;
+    testStart = now;
+  });
+}
