@@ -2,6 +2,7 @@
 // every case.
 
 import { afterAll, beforeAll, describe, test } from 'vitest';
+import { sampleWhere } from '../support/sample.ts';
 import { subjectsOf } from './releases.ts';
 import { SETUPS, type Setup, type SetupName } from './setups.ts';
 import { type Case, Stage } from './stage.ts';
@@ -16,19 +17,26 @@ export interface Played {
 }
 
 export interface Check {
+  /** Whether CI plays the case. The full run plays them all. */
+  readonly isSampled: (setup: SetupName, subject: Subject, one: Case) => boolean;
   readonly onCase: (played: Played) => Promise<void>;
   readonly afterSubject: (setup: SetupName, subject: Subject) => void;
 }
 
 export function onEverySetup(target: Target, check: Check): void {
   for (const setup of Object.keys(SETUPS) as SetupName[]) {
+    const subjects = subjectsOf(target.release, setup)
+      .map((subject) => ({ subject, cases: sampleWhere(subject.cases, (one) => check.isSampled(setup, subject, one)) }))
+      .filter(({ cases }) => cases.length > 0);
+    if (subjects.length === 0) continue;
+
     describe(setup, () => {
       const stages = SETUPS[setup].isFresh ? new FreshStages(target, setup) : new SharedStage(target, setup);
       beforeAll(() => stages.begin(), 120_000);
       afterAll(() => stages.end());
-      for (const subject of subjectsOf(target.release, setup)) {
+      for (const { subject, cases } of subjects) {
         describe(subject.name, () => {
-          for (const one of subject.cases) {
+          for (const one of cases) {
             test(one.name, { timeout: 120_000 }, () => stages.use((stage) => check.onCase({ setup, subject, one, stage })));
           }
           afterAll(() => check.afterSubject(setup, subject));

@@ -1,4 +1,4 @@
-// Compares the recordings with the real server. `npm run conformance:record` records them again; any other run checks that they are still correct.
+// Compares the recordings with the real server. `npm run conformance:record` records them again; `npm run test:all` checks that they are still correct.
 // ZABLAB_RELEASE=3.9.4 with ZABLAB_CLASSPATH='/opt/zookeeper-3.9.4/lib/*' selects another release than Debian's.
 
 import { isDeepStrictEqual } from 'node:util';
@@ -17,10 +17,17 @@ const keyOf = (setup: SetupName, subject: Subject, name: string): string => [set
 
 suite('reference server', findRelease(RELEASES), (reference) => {
   onEverySetup(referenceTarget(release, reference), {
+    isSampled,
     onCase: compareOrKeep,
     afterSubject: (setup, subject) => IS_RECORDING && keep(setup, subject),
   });
 });
+
+/** Debian's release doesn't change, so one subject shows that the comparison works. Recording, or choosing another release, plays them all. */
+function isSampled(setup: SetupName, subject: Subject): boolean {
+  if (IS_RECORDING || release !== BASE_RELEASE) return true;
+  return setup === 'standalone' && subject.name === 'permissions';
+}
 
 async function compareOrKeep({ setup, subject, one, stage }: Played): Promise<void> {
   const transcript = textOf(await stage.transcript(one));

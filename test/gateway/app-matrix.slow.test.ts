@@ -16,6 +16,8 @@ import { openRun } from '../../src/simulation/run-scenario.ts';
 import { clientOf } from '../real/clients/node-client.ts';
 import { memoryTerminal, zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
+import { longBecause } from '../support/long-test.ts';
+import { sampleOf } from '../support/sample.ts';
 import { tcpClient, type TcpClient } from '../support/tcp-client.ts';
 
 const SELECTOR = 'type: REPLY, from: s1, to: s2, client: alice';
@@ -135,11 +137,13 @@ const onlyOnW = (line: string): string =>
 
 test('every verb has an example', () => expect(VERB_NAMES.filter((verb) => !EXAMPLES.has(verb))).toEqual([]));
 
-test.for([
+const HOSTS = [
   ['serve', withServe, ['start', 'kill']],
   ['zablab/gateway', withGateway, ['start', 'kill']],
   ['zablab/node', withNode, []],
-] as const)('%s', async ([, start, impossible]) => {
+] as const;
+
+test.for(sampleOf(HOSTS, 2))('%s', longBecause('it reconnects the application for every line'), async ([, start, impossible]) => {
   const record = join(newFolder(), 'matrix.ndjson');
   const host = await start(record);
   const explained = new Set<string>();

@@ -17,6 +17,7 @@ import { openRun } from '../../../src/simulation/run-scenario.ts';
 import { advanceSimulation, NO_MONITOR, openSimulation } from '../../../src/simulation/simulation.ts';
 import { scenarioServers } from '../../../src/simulation/ensemble-spec.ts';
 import { newFolder } from '../../support/folder.ts';
+import { sampleOf } from '../../support/sample.ts';
 
 const SOURCE = `
 name: Restarts
@@ -152,7 +153,9 @@ function expectDamageExplained(original: string, below: (count: number) => numbe
   if (logs.at(-1)?.isFatal === true) expect(explained).toHaveLength(1);
 }
 
-test.for([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])('seed %i: every acknowledged write and reconfiguration survives each restart', (seed) => {
+const SEEDS = sampleOf([1, 2, 3, 4, 5, 6, 7, 8, 9, 10], 3);
+
+test.for(SEEDS)('seed %i: every acknowledged write and reconfiguration survives each restart', (seed) => {
   const random = seedrandom(`restarts ${seed}`);
   const below = (count: number): number => Math.floor(random() * count);
   const dir = newFolder();

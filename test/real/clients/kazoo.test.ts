@@ -3,6 +3,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { sampleWhere } from '../../support/sample.ts';
 import { suite } from '../../support/suites.ts';
 import { failuresOf, type Results, runPytest } from './pytest.ts';
 import { findKazoo } from './tools.ts';
@@ -22,6 +23,9 @@ const runs: readonly (readonly string[])[] = [
   ['test_sasl.py'],
 ];
 
+/** The modules that CI runs. The others mostly test kazoo's recipes and handlers, which send the same requests. */
+const SAMPLE = ['test_client.py', 'test_watchers.py'];
+
 /** Tests that need the environment of kazoo's developers. They are skipped on every machine. */
 const skippedEverywhere = [
   'test_build.py::TestBuildEnvironment::test_zookeeper_version',
@@ -33,13 +37,16 @@ const skippedEverywhere = [
 const readOnlyTest = 'test_connection.py::TestReadOnlyMode::test_read_only';
 
 suite('kazoo', findKazoo(), (python) => {
-  const modules = readdirSync(testsFolder).filter((name) => /^test_.*\.py$/.test(name));
+  const installed = readdirSync(testsFolder).filter((name) => /^test_.*\.py$/.test(name));
+  const modules = sampleWhere(installed, (name) => SAMPLE.includes(name));
+  const isChosen = (id: string): boolean => modules.some((name) => id.startsWith(name));
   let results: Results;
 
   beforeAll(async () => {
     const named = new Set(runs.flat());
     const rest = modules.filter((name) => !named.has(name));
-    const found = await Promise.all([...[...runs, rest].map((run) => runModules(python, run)), runModules(python, [readOnlyTest])]);
+    const chosen = [...runs, rest, [readOnlyTest]].map((run) => run.filter(isChosen)).filter((run) => run.length > 0);
+    const found = await Promise.all(chosen.map((run) => runModules(python, run)));
     results = Object.assign({}, ...found) as Results;
   }, 2 * RUN_MS);
 
@@ -52,7 +59,7 @@ suite('kazoo', findKazoo(), (python) => {
 
     test('skips only what it skips on the real server too', () => {
       const skipped = Object.keys(results).filter((id) => results[id]?.[0] === 'skipped');
-      expect(skipped.toSorted()).toEqual(skippedEverywhere);
+      expect(skipped.toSorted()).toEqual(skippedEverywhere.filter(isChosen));
     });
   });
 });
