@@ -17,6 +17,7 @@ import { DEFAULT_WRITE_LOAD, writeLoadSpec } from '../../src/search/strategies/w
 import { describeLivelock } from '../../src/properties/ghost/livelock.ts';
 import { makeNameLookup } from '../../src/ensemble/names.ts';
 import type { Vote } from '../../src/zookeeper/zab/vote.ts';
+import { everyNth, repeats } from '../support/sample.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
 import { expectTexts } from '../support/messages.ts';
 
@@ -137,11 +138,11 @@ describe('votes never cycle in a correct run', () => {
   }
 
   test('in any shipped scenario', () => {
-    for (const [file, text] of SHIPPED) expectNoReturn(openRun(parseScenario(text, file)).ensemble, 3000);
+    for (const [file, text] of everyNth(SHIPPED, 16)) expectNoReturn(openRun(parseScenario(text, file)).ensemble, 3000);
   });
 
   test('under random faults', () => {
-    for (let seed = 1; seed <= 40; seed++)
+    for (let seed = 1; seed <= repeats(40, 8); seed++)
       expectNoReturn(makeEnsemble(ensembleSpecForPlan(makeHuntPlan('mixed', String(seed)), BUG_FREE_DECISIONS)), 4000);
   });
 
@@ -150,10 +151,10 @@ describe('votes never cycle in a correct run', () => {
     ['with all servers down', ['kill: all', 'wait: 1h']],
     ['with nothing but heartbeats', ['wait: 1h']],
   ] as const)('%s', ([, lines]) => {
-    expectNoReturn(openLines('ensemble: { servers: 9 }\nclients: [alice, bob]', ['until: all serving', ...lines]), 30_000);
+    expectNoReturn(openLines('ensemble: { servers: 9 }\nclients: [alice, bob]', ['until: all serving', ...lines]), repeats(30_000, 10_000));
   });
 
   test('under a load of writes', () => {
-    expectNoReturn(makeEnsemble(writeLoadSpec(DEFAULT_WRITE_LOAD)), 30_000);
+    expectNoReturn(makeEnsemble(writeLoadSpec(DEFAULT_WRITE_LOAD)), repeats(30_000, 10_000));
   });
 });

@@ -6,6 +6,7 @@ import { readBuiltInScenario } from '../../src/cli/io/scenario-input.ts';
 import { scriptHuntProperties } from '../../src/search/from-script/starting-point.ts';
 import { checkedProperties, type HuntSettings } from '../../src/search/hunt/campaign.ts';
 import { HUNT_STRATEGIES } from '../../src/search/strategies/strategy.ts';
+import { longBecause } from '../support/long-test.ts';
 import { repeats } from '../support/sample.ts';
 import { script, SESSION_PROMISES } from './session-promises.ts';
 import type * as SessionRuns from './session-runs.ts';
@@ -22,7 +23,7 @@ test.for(BREAKS)('the break $id violates $property ($kind)', ({ id, property, ki
   expect(unexpected.map(({ violation }) => `${violation?.property} ${violation?.kind}`)).toContain(`${property} ${kind}`);
 });
 
-test('each violation of I-LEASE is explained', async () => {
+test('each violation of I-LEASE is explained', longBecause('it minimizes each violation'), async () => {
   const stories = BREAKS.filter(({ property }) => property === 'I-LEASE').map(({ id, scenario }) => {
     const { headline, steps } = withPlantedBug(id, () => tellMinimized(scenario, 0, ['I-LEASE']))!.explanation;
     return [`${id}: ${headline}`, ...steps.map(({ title, text }) => `  ${title}: ${text}`.trimEnd())].join('\n');
@@ -108,7 +109,7 @@ test('no pause, stall, clock, or slow disk makes a correct ensemble violate I-LE
     steps: fc.array(fc.tuple(fault, fc.constantFrom('1ms', '500ms', '4s')), { minLength: 10, maxLength: 10 }),
     setting: fc.constantFrom(...settings),
   });
-  for (const { steps, setting } of fc.sample(cases, repeats(400, 15))) {
+  for (const { steps, setting } of fc.sample(cases, repeats(400, 8))) {
     const lines = steps.map(([line, wait]) => `${line}, wait: ${wait}`).join(', ');
     const text = script('s1, s3, s4', `${lines}, wait: 15s, calm: all`, `observers: 1, ${setting}`, '4s').replace(
       'shuffle',

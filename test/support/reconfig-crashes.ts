@@ -39,7 +39,7 @@ const LATENCIES_MS = [1, 4, 10, 25];
 /** An election may first have to wait out the timeouts of a few earlier ones. */
 const RECOVERY_US = 6 * INIT_LIMIT * TICK_US;
 
-const serversOf = ({ from, to }: MemberChange): number[] => [...new Set([...from, ...to])].toSorted((a, b) => a - b);
+export const serversOf = ({ from, to }: MemberChange): number[] => [...new Set([...from, ...to])].toSorted((a, b) => a - b);
 const namesOf = (sids: readonly number[]): string[] => sids.map((sid) => `s${sid}`);
 
 function subsetsOf(sids: readonly number[]): number[][] {
@@ -98,6 +98,9 @@ function openChange(change: MemberChange, fastestFirst: readonly number[], waitU
 
 type Adapt = (table: DecisionTable) => DecisionTable;
 
+/** Decides whether to try a crash of these servers. */
+type CrashFilter = (sids: readonly number[]) => boolean;
+
 /** Whether the last event changed what a crash of its server leaves behind: on its disk, or on the way to another server. */
 function isStep({ world: { record }, servers }: Ensemble): boolean {
   const { effect, node } = record;
@@ -107,7 +110,7 @@ function isStep({ world: { record }, servers }: Ensemble): boolean {
 }
 
 /** Yields each subset's crash at each step. If a subset doesn't include the step's server, its crash is the same as one step earlier. */
-export function* listCrashes(change: MemberChange, adapt: Adapt): Generator<Crash> {
+function* listCrashes(change: MemberChange, adapt: Adapt, isTried: CrashFilter): Generator<Crash> {
   const sids = serversOf(change);
   const followers = sids.filter((sid) => sid !== change.from.at(-1));
   // A leader checks its quorum only at every other half tick.
@@ -119,7 +122,7 @@ export function* listCrashes(change: MemberChange, adapt: Adapt): Generator<Cras
       while (advanceSimulation(run, { until, stops: isStep }) === 'asked') {
         const { id, node } = run.ensemble.world.record;
         const actor = run.ensemble.servers.find((server) => server.node === node)!.sid;
-        for (const crashed of subsetsOf(sids).filter((subset) => subset.includes(actor))) {
+        for (const crashed of subsetsOf(sids).filter((subset) => subset.includes(actor) && isTried(subset))) {
           const simulation = forkSimulation(run);
           for (const sid of crashed) act(simulation, 'kill', sid);
           advanceSimulation(simulation, { until: until + TICK_US / 2 });
@@ -131,12 +134,12 @@ export function* listCrashes(change: MemberChange, adapt: Adapt): Generator<Cras
 }
 
 /** Yields each restart of each crash, except those that start from the same disks, commits, and running servers as an earlier one. */
-export function* listRestarts(change: MemberChange, adapt: Adapt): Generator<Restart> {
+export function* listRestarts(change: MemberChange, adapt: Adapt, isTried: CrashFilter): Generator<Restart> {
   const all = serversOf(change);
   const quorums = subsetsOf(all).filter((sids) => hasMajority(sids, change.from) || hasMajority(sids, change.to));
   const seen = new Set<string>();
 
-  for (const { name, simulation } of listCrashes(change, adapt)) {
+  for (const { name, simulation } of listCrashes(change, adapt, isTried)) {
     const { disks, processes } = describeState(simulation);
     for (const sids of quorums) {
       const key = `${disks} ${sids.map((sid) => `${sid} ${processes.get(sid)}`).join()}`;

@@ -8,6 +8,8 @@ import { explorationResult, startExploration, type ExplorationResult } from '../
 import { parseScenario, type Scenario } from '../../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd, type RunOptions } from '../../../src/simulation/run-scenario.ts';
 import { formatScheduledScenario } from '../../../src/search/explore/scheduled-scenario.ts';
+import { longBecause } from '../../support/long-test.ts';
+import { inFullRun, IS_FULL_RUN, repeats } from '../../support/sample.ts';
 
 function model(name: string): Scenario {
   const file = `scenarios/models/${name}.yaml`;
@@ -42,21 +44,27 @@ test('fine exploration of one write covers more orders and finds the same outcom
   expect(explored.outcomes).toEqual(exploreModel('one-write').outcomes);
 });
 
-test('coarse exploration of two writers finds exactly two outcomes, one for each winner', () => {
-  const { outcomes, ...explored } = exploreModel('two-writers');
-  expect(sizeOf({ outcomes, ...explored })).toEqual({ states: 5955, transitions: 20_711, depth: 27, ends: 2, stopped: null });
-  expect(outcomes.map((outcome) => outcome.slice(outcome.indexOf('alice')))).toEqual([
-    'alice 1: NODEEXISTS; bob 1: OK',
-    'alice 1: OK; bob 1: NODEEXISTS',
-  ]);
-});
+test(
+  'coarse exploration of two writers finds exactly two outcomes, one for each winner',
+  longBecause('it visits every state of the model'),
+  () => {
+    const { outcomes, ...explored } = exploreModel('two-writers');
+    expect(sizeOf({ outcomes, ...explored })).toEqual({ states: 5955, transitions: 20_711, depth: 27, ends: 2, stopped: null });
+    expect(outcomes.map((outcome) => outcome.slice(outcome.indexOf('alice')))).toEqual([
+      'alice 1: NODEEXISTS; bob 1: OK',
+      'alice 1: OK; bob 1: NODEEXISTS',
+    ]);
+  },
+);
 
-test('with one power loss, fine exploration reaches every outcome that coarse exploration does', () => {
-  const fine = exploreModel('one-write', { mode: 'fine' }, { powerLosses: 1 });
-  const coarse = exploreModel('one-write', {}, { powerLosses: 1 });
-  expect([coarse.states, coarse.stopped, fine.states, fine.stopped]).toEqual([372, null, 25_148, null]);
-  expect(coarse.outcomes.filter((outcome) => !fine.outcomes.includes(outcome))).toEqual([]);
-  expect([coarse.outcomes.length, fine.outcomes.length]).toEqual([13, 24]);
+inFullRun(() => {
+  test('with one power loss, fine exploration reaches every outcome that coarse exploration does', () => {
+    const fine = exploreModel('one-write', { mode: 'fine' }, { powerLosses: 1 });
+    const coarse = exploreModel('one-write', {}, { powerLosses: 1 });
+    expect([coarse.states, coarse.stopped, fine.states, fine.stopped]).toEqual([372, null, 25_148, null]);
+    expect(coarse.outcomes.filter((outcome) => !fine.outcomes.includes(outcome))).toEqual([]);
+    expect([coarse.outcomes.length, fine.outcomes.length]).toEqual([13, 24]);
+  });
 });
 
 test('ZOOKEEPER-4394: breadth-first search finds a shortest path to the bad commit, and no violation with the fix', () => {
@@ -114,13 +122,13 @@ test('exploration tries a fault in every state without exceeding the fault budge
 });
 
 test.for<[string, string, RunOptions, BoundOverrides]>([
-  ['one write, fine', 'one-write', { mode: 'fine' }, {}],
-  ['a crash at any time', 'one-write', {}, { crashes: 1, depth: 6 }],
-  ['power loss, restart and election', 'one-write', {}, { powerLosses: 1, restarts: 1, waits: 2, depth: 7 }],
-  ['broken connections and a partition', 'one-write', {}, { breaks: 1, partitions: 1, depth: 4 }],
+  ['one write, fine', 'one-write', { mode: 'fine' }, IS_FULL_RUN ? {} : { depth: 16 }],
+  ['a crash at any time', 'one-write', {}, { crashes: 1, depth: repeats(6, 4) }],
+  ['power loss, restart and election', 'one-write', {}, { powerLosses: 1, restarts: 1, waits: 2, depth: repeats(7, 5) }],
+  ['broken connections and a partition', 'one-write', {}, { breaks: 1, partitions: 1, depth: repeats(4, 3) }],
   ['timeouts that come early', 'one-write', {}, { timeouts: 1, depth: 3 }],
   ['a follower that joins', 'joining-follower', {}, {}],
-  ['two writers, fine', 'two-writers', { mode: 'fine' }, { depth: 14 }],
+  ['two writers, fine', 'two-writers', { mode: 'fine' }, { depth: repeats(14, 8) }],
 ])("caching transitions doesn't change an exploration's result: %s", ([, name, options, bounds]) => {
   const oracle = startExploration(buildExplorationModel(model(name), options, bounds), { remembers: false });
   for (const _ of oracle.slices);

@@ -11,6 +11,8 @@ import { currentShrinkResult } from '../../../src/search/shrink/shrink.ts';
 import { HUNT_STRATEGIES, makeHuntPlan } from '../../../src/search/strategies/strategy.ts';
 import { openRun, runToEnd } from '../../../src/simulation/run-scenario.ts';
 import { acquireLock } from '../../../src/zookeeper/client/lock-recipe.ts';
+import { longBecause } from '../../support/long-test.ts';
+import { inFullRun, repeats } from '../../support/sample.ts';
 
 const FIXED: HuntSettings = { preset: 'fixed', mutations: [], without: [], strategy: 'full', properties: [], ensemble: null };
 
@@ -22,7 +24,7 @@ function firstFind(settings: Partial<HuntSettings>, seeds: number) {
 test('the strategy `full` reaches every rare state, and its runs end with a working ensemble', () => {
   const totals = makeHuntTotals();
   const unfinished: number[] = [];
-  for (const run of runSeedRange(FIXED, 1, 300)) {
+  for (const run of runSeedRange(FIXED, 1, repeats(300, 10))) {
     expect(run.find, `seed ${run.seed}`).toBeNull();
     addRunToTotals(totals, run);
     // A leader that runs out of zxids steps down by design, which ends the phase.
@@ -31,7 +33,8 @@ test('the strategy `full` reaches every rare state, and its runs end with a work
     if (run.seed >= 20 && totals.rareStates.size === RARE_STATE_NAMES.length) break;
   }
   expect(unfinished).toEqual([]);
-  expect(RARE_STATE_NAMES.filter((name) => !totals.rareStates.has(name))).toEqual([]);
+  expect(totals.rareStates.size).toBeGreaterThan(1);
+  inFullRun(() => expect(RARE_STATE_NAMES.filter((name) => !totals.rareStates.has(name))).toEqual([]));
   expect(totals.exercised.get('I-WORK')).toBeGreaterThan(0.8 * totals.runs);
 });
 
@@ -59,7 +62,7 @@ const hangs: Decisions['client']['acquires'] = function* (path, tag, decide) {
   return outcome;
 };
 
-test('a lock that hangs is a counterexample that replays and shrinks', () => {
+test('a lock that hangs is a counterexample that replays and shrinks', longBecause('it minimizes a run with an acceptance phase'), () => {
   const { id } = addCustomMutation({ id: 'lock-hangs', edits: [{ layer: 'client', set: 'acquires', to: hangs }] }, '', BUG_FREE_DECISIONS);
   const find = firstFind({ mutations: [id] }, 20);
   expect(find).toMatchObject({ property: 'I-WORK', kind: 'recipe-hangs', mutations: [id] });

@@ -12,6 +12,7 @@ import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd } from '../../../src/simulation/run-scenario.ts';
 import { makeEnsemble } from '../../../src/ensemble/ensemble.ts';
 import { ensembleSpecForPlan } from '../../../src/search/hunt/hunt-run.ts';
+import { longBecause } from '../../support/long-test.ts';
 import { repeats } from '../../support/sample.ts';
 
 const selectionOf = (...mutations: string[]): BugSelection => ({ preset: 'fixed', mutations, without: [] });
@@ -20,8 +21,9 @@ test.each(['episodes', 'themes', 'random'] as PlannedStrategy[])(
   '%s: the file of a found run violates the same property at the same time, and replays to its hash',
   (strategy) => {
     const selection = selectionOf('ZOOKEEPER-2845');
+    const wanted = repeats(2, 1);
     let found = 0;
-    for (let seed = 1; seed <= 60 && found < 2; seed++) {
+    for (let seed = 1; seed <= 60 && found < wanted; seed++) {
       const result = runHuntPlan(makeHuntPlan(strategy, String(seed)), decisionsForBugs(selection), { stops: true });
       const [violated] = result.violations;
       if (violated === undefined) continue;
@@ -36,7 +38,7 @@ test.each(['episodes', 'themes', 'random'] as PlannedStrategy[])(
       expect(again.traceHash).toBe(scenario.document.traceHash);
       expect(again.ok).toBe(true);
     }
-    expect(found).toBe(2);
+    expect(found).toBe(wanted);
   },
 );
 
@@ -69,10 +71,10 @@ test('a counterexample can include added servers, and they keep their names', ()
   expect.unreachable('no run of the strategy has it');
 });
 
-test('every hunt action survives a round trip through a script line', () => {
+test('every hunt action survives a round trip through a script line', longBecause('it needs enough runs to draw each verb'), () => {
   const verbs = new Set<string>();
   for (const strategy of ['episodes', 'themes', 'random'] as const) {
-    for (let seed = 1; seed <= 12; seed++) {
+    for (let seed = 1; seed <= repeats(12, 6); seed++) {
       const plan = makeHuntPlan(strategy, String(seed));
       const { acts } = runHuntPlan(plan, BUG_FREE_DECISIONS);
       const ensemble = makeEnsemble(ensembleSpecForPlan(plan, BUG_FREE_DECISIONS));
@@ -101,28 +103,32 @@ test('every hunt action survives a round trip through a script line', () => {
   );
 });
 
-test('every strategy makes the same choices with and without mutations until the runs diverge', () => {
-  const mutated = decisionsForBugs(selectionOf('ZOOKEEPER-3911', 'ack-before-fsync', 'no-lastzxid-check'));
-  let diverged = 0;
-  for (const strategy of HUNT_STRATEGIES.filter((name) => name !== 'walks')) {
-    for (let seed = 1; seed <= repeats(6, 2); seed++) {
-      const [plain, other] = [BUG_FREE_DECISIONS, mutated].map((decisions) => {
-        const hashes: string[] = [];
-        const result = runHuntPlan(makeHuntPlan(strategy, String(seed)), decisions, {
-          onEvent: ({ hash, now }) => hashes.push(`${now} ${hash.hi} ${hash.lo}`),
+test(
+  'every strategy makes the same choices with and without mutations until the runs diverge',
+  longBecause('it runs every strategy twice'),
+  () => {
+    const mutated = decisionsForBugs(selectionOf('ZOOKEEPER-3911', 'ack-before-fsync', 'no-lastzxid-check'));
+    let diverged = 0;
+    for (const strategy of HUNT_STRATEGIES.filter((name) => name !== 'walks')) {
+      for (let seed = 1; seed <= repeats(6, 1); seed++) {
+        const [plain, other] = [BUG_FREE_DECISIONS, mutated].map((decisions) => {
+          const hashes: string[] = [];
+          const result = runHuntPlan(makeHuntPlan(strategy, String(seed)), decisions, {
+            onEvent: ({ hash, now }) => hashes.push(`${now} ${hash.hi} ${hash.lo}`),
+          });
+          return { hashes, result };
         });
-        return { hashes, result };
-      });
-      expect(plain?.result.plan.head).toEqual(other?.result.plan.head);
-      const at = plain?.hashes.findIndex((hash, i) => hash !== other?.hashes[i]) ?? -1;
-      if (at === -1) continue;
-      diverged += 1;
-      const before = (acts: typeof plain): unknown[] => acts?.result.acts.filter(({ event }) => event <= at) ?? [];
-      expect(before(plain)).toEqual(before(other));
+        expect(plain?.result.plan.head).toEqual(other?.result.plan.head);
+        const at = plain?.hashes.findIndex((hash, i) => hash !== other?.hashes[i]) ?? -1;
+        if (at === -1) continue;
+        diverged += 1;
+        const before = (acts: typeof plain): unknown[] => acts?.result.acts.filter(({ event }) => event <= at) ?? [];
+        expect(before(plain)).toEqual(before(other));
+      }
     }
-  }
-  expect(diverged).toBeGreaterThan(repeats(10, 3));
-});
+    expect(diverged).toBeGreaterThan(repeats(10, 2));
+  },
+);
 
 test('a hunt identifies which of several mutations caused a violation', () => {
   const selection = selectionOf('ZOOKEEPER-2845', 'ZOOKEEPER-1412', 'ZOOKEEPER-1156', 'no-stepdown');

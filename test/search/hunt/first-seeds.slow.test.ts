@@ -2,12 +2,22 @@
 
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { makeSeedRunner } from '../../../src/search/hunt/campaign.ts';
+import { makeSeedRunner, runSeedRange, type HuntSettings } from '../../../src/search/hunt/campaign.ts';
+import { DEFAULT_STRATEGY } from '../../../src/search/strategies/strategy.ts';
+import { longBecause } from '../../support/long-test.ts';
 import { repeats } from '../../support/sample.ts';
 
-const SEEDS = repeats(500, 100);
+const FIXED: HuntSettings = { preset: 'fixed', mutations: [], without: [], strategy: DEFAULT_STRATEGY, properties: [], ensemble: null };
 
-test(`the first ${SEEDS} seeds of a plain hunt raise no alarm`, () => {
+// Varied runs, lasting faults, and walks only begin with the third chunk.
+test("a plain hunt's first three chunks violate nothing", longBecause('it checks 48 seeds of the default hunt'), () => {
+  const alarms = [...runSeedRange(FIXED, 1, 48)].filter(({ find, result }) => find !== null || result.isUndecided);
+  expect(alarms.map(({ seed, find }) => `seed ${seed}: ${find?.property ?? 'no end'}`)).toEqual([]);
+});
+
+const SEEDS = repeats(500, 2);
+
+test(`the release script raises no alarm in the first ${SEEDS} seeds`, longBecause('it starts the command twice'), () => {
   const argv = ['scripts/release-hunts.mjs', '--fixed', `1..${SEEDS}`, '--release', 'none', '--apps', 'none', '--jobs', '1'];
   const { status, stdout } = spawnSync(process.execPath, argv, { encoding: 'utf8' });
   expect(stdout).toMatch(new RegExp(`: ${SEEDS} runs .*\\nNo alarms`));
@@ -15,7 +25,6 @@ test(`the first ${SEEDS} seeds of a plain hunt raise no alarm`, () => {
 });
 
 test('a run that sends requests right after setting a counter has a counterexample', () => {
-  const mutations = ['sequence-number-sticks'];
-  const { find } = makeSeedRunner({ preset: 'fixed', mutations, without: [], strategy: 'full', properties: [], ensemble: null })(54);
+  const { find } = makeSeedRunner({ ...FIXED, mutations: ['sequence-number-sticks'], strategy: 'full' })(54);
   expect(find?.repro).toContain('set-counter');
 });

@@ -6,6 +6,7 @@ import type { Counterexample, HuntSettings } from '../../../src/search/hunt/camp
 import { searchForHarm } from '../../../src/search/hunt/harm.ts';
 import { getsLongSearch } from '../../../src/search/hunt/own-change.ts';
 import { fixedEnsembleOf } from '../../../src/search/strategies/base-scenario.ts';
+import { longBecause } from '../../support/long-test.ts';
 import { repeats } from '../../support/sample.ts';
 
 const SETTINGS: HuntSettings = { preset: 'fixed', mutations: [], without: [], strategy: 'random', properties: [], ensemble: null };
@@ -39,7 +40,7 @@ test('a harmless change gets 100 endings and 1,000 seeds, unless time is up afte
   expect(runs).toEqual(Array.from({ length: Math.min(1101, 201 + most) }, () => null));
 });
 
-test("runs that crash are reported, and don't end the search", () => {
+test("runs that crash are reported, and don't end the search", longBecause('it counts all 1,101 runs of a long search'), () => {
   const fail = (): boolean => {
     throw new Error('oh');
   };

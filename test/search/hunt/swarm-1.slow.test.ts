@@ -1,6 +1,11 @@
 import { test } from 'vitest';
+import { longBecause } from '../../support/long-test.ts';
 import { expectRandomRunsHold } from './swarm.ts';
 
-test('with random faults and seeds 1 to 400, `fixed` violates no invariant, and every fault and sync mode occurs', () => {
-  expectRandomRunsHold(1, 400);
-});
+test(
+  'with random faults and seeds from 1, `fixed` violates no invariant, and the faults and sync modes occur',
+  longBecause('it checks a swarm of random runs'),
+  () => {
+    expectRandomRunsHold(1, 400);
+  },
+);

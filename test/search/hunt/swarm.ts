@@ -7,18 +7,21 @@ import { runHuntPlan } from '../../../src/search/hunt/hunt-run.ts';
 import type { World } from '../../../src/kernel/world.ts';
 import type { HuntPlan } from '../../../src/search/strategies/plan.ts';
 import { SWARM_FAULTS, drawSwarmConfig, makeSwarmPlan } from '../../../src/search/strategies/swarm.ts';
+import { inFullRun, repeats } from '../../support/sample.ts';
 
 /**
- * A range of seeds to run on `fixed`. The files `swarm-*.test.ts` share at least ten million checked events, so that test workers run them in
- * parallel.
+ * A range of seeds to run on `fixed`. In the full run, the files `swarm-*.test.ts` share at least ten million checked events, so that test
+ * workers run them in parallel.
  */
 interface Swarm {
   readonly first: number;
   readonly last: number;
+  /** Number of seeds that CI runs. */
+  readonly sample: number;
   readonly planOf: (seed: string) => HuntPlan;
-  /** Minimum number of events in all runs together. */
+  /** Minimum number of events in all runs together. A sample needs half of its share. */
   readonly events: number;
-  /** Events that must occur at least once: effective faults, modes of synchronization, committed reconfigurations. */
+  /** Events that must occur at least once, such as effective faults and modes of synchronization. A sample needs most of them. */
   readonly happens: readonly string[];
   /** Properties that these runs need not exercise, because other files and scenarios do. */
   readonly leaves: readonly PropertyId[];
@@ -32,6 +35,7 @@ export function expectRandomRunsHold(first: number, last: number): void {
   expectSwarmHolds({
     first,
     last,
+    sample: 40,
     planOf: (seed) => makeSwarmPlan(drawSwarmConfig(seed)),
     events: 2_000_000,
     happens: [...SWARM_FAULTS, ...SYNCS],
@@ -43,7 +47,9 @@ export function expectRandomRunsHold(first: number, last: number): void {
  * Runs the seeds. Prints how often each fault had an effect, and how often each kind of synchronization occurred. Returns the number of
  * runs that exercised each property.
  */
-export function expectSwarmHolds({ first, last, planOf, events: eventsMin, happens, leaves, onEvent }: Swarm): Tally {
+export function expectSwarmHolds({ first, last: lastOfAll, sample, planOf, events: eventsMin, happens, leaves, onEvent }: Swarm): Tally {
+  const count = lastOfAll - first + 1;
+  const last = first + repeats(count, sample) - 1;
   const happened: Tally = new Map();
   const exercised: Tally = new Map();
   const violations: string[] = [];
@@ -67,8 +73,16 @@ export function expectSwarmHolds({ first, last, planOf, events: eventsMin, happe
   console.log(`seeds ${first} to ${last}: ${events} events\nhappened: ${table(happened)}\nruns that exercised: ${table(exercised)}`);
   expect(violations).toEqual([]);
   expect(undecided, 'seeds of runs without an end').toEqual([]);
-  expect(events).toBeGreaterThan(eventsMin);
-  expect(happens.filter((name) => !happened.has(name))).toEqual([]);
-  expect([...exercised].filter(([name, n]) => n === 0 && !leaves.some((left) => left === name))).toEqual([]);
+
+  const missing = happens.filter((name) => !happened.has(name));
+  const unexercised = [...exercised].filter(([name, n]) => n === 0 && !leaves.some((left) => left === name));
+  expect(events).toBeGreaterThan((eventsMin * sample) / count / 2);
+  expect(missing.length, missing.join()).toBeLessThan(happens.length / 4);
+  expect(unexercised.length, unexercised.join()).toBeLessThan(exercised.size / 4);
+  inFullRun(() => {
+    expect(events).toBeGreaterThan(eventsMin);
+    expect(missing).toEqual([]);
+    expect(unexercised).toEqual([]);
+  });
   return exercised;
 }

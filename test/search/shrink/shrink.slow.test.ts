@@ -11,7 +11,9 @@ import { expectedViolations } from '../../../src/simulation/outcome.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd } from '../../../src/simulation/run-scenario.ts';
 import { formatScheduledScenario } from '../../../src/search/explore/scheduled-scenario.ts';
+import { longBecause } from '../../support/long-test.ts';
 import { noisyCounterexample } from '../../support/noise.ts';
+import { everyNth } from '../../support/sample.ts';
 
 function bugText(name: string): string {
   return readFileSync(`scenarios/bugs/${name}.yaml`, 'utf8');
@@ -57,18 +59,24 @@ function expectSmall(text: string, most: number): ShrinkResult {
 }
 
 describe("R21: shrinking removes what a bug doesn't need", () => {
-  test.for([
+  const names = [
     'first-snapshot-not-fsynced',
     'ephemerals-not-deleted',
     'log-kept-beyond-snapshot',
     'zookeeper-2845',
     'zookeeper-4685',
     'zookeeper-4712',
-  ])('%s with 25 extra lines shrinks to at most 12 deviations and still replays', (name) => {
-    const text = noisy(name, 25);
-    expect(countSteps(opened(text).shrinking.best)).toBeGreaterThan(25);
-    expectSmall(text, 12);
-  });
+  ];
+
+  test.for(everyNth(names, 3))(
+    '%s with 25 extra lines shrinks to at most 12 deviations and still replays',
+    longBecause('it minimizes a long script'),
+    (name) => {
+      const text = noisy(name, 25);
+      expect(countSteps(opened(text).shrinking.best)).toBeGreaterThan(25);
+      expectSmall(text, 12);
+    },
+  );
 });
 
 test('shrinking replaces a preset with the mutation that caused the violation', () => {
@@ -168,29 +176,33 @@ expect:
   expect(countSteps(shrinking.best)).toBeLessThan(from);
 });
 
-test('a counterexample that stays long is replaced by a shorter one for the same bug', () => {
-  const settings = {
-    preset: 'fixed',
-    mutations: ['log-before-propose'],
-    without: [],
-    strategy: 'mixed',
-    properties: [],
-    ensemble: null,
-  } as const;
-  const counterexamples = [...runSeedRange({ ...settings, properties: ['I-INT'] }, 230, 230)].flatMap(({ find }) => find ?? []);
-  expect(counterexamples).toHaveLength(1);
-  for (const find of counterexamples) {
-    const open = startCounterexampleShrinker(find, settings, 1);
-    if (open === null) throw new Error('the find violates nothing');
-    const { smallest, passes } = open;
-    const first = smallest.open;
-    while (passes.next().done !== true);
-    expect(countSteps(first.shrinking.best)).toBeGreaterThan(1);
-    expect(currentShrinkResult(smallest.open).deviations).toBeLessThanOrEqual(1);
-    expect(smallest.find).toMatchObject({ property: 'I-INT', mutations: ['log-before-propose'] });
-    expect(smallest.find.seed).not.toBe(230);
-  }
-});
+test(
+  'a counterexample that stays long is replaced by a shorter one for the same bug',
+  longBecause('it minimizes several counterexamples'),
+  () => {
+    const settings = {
+      preset: 'fixed',
+      mutations: ['log-before-propose'],
+      without: [],
+      strategy: 'mixed',
+      properties: [],
+      ensemble: null,
+    } as const;
+    const counterexamples = [...runSeedRange({ ...settings, properties: ['I-INT'] }, 230, 230)].flatMap(({ find }) => find ?? []);
+    expect(counterexamples).toHaveLength(1);
+    for (const find of counterexamples) {
+      const open = startCounterexampleShrinker(find, settings, 1);
+      if (open === null) throw new Error('the find violates nothing');
+      const { smallest, passes } = open;
+      const first = smallest.open;
+      while (passes.next().done !== true);
+      expect(countSteps(first.shrinking.best)).toBeGreaterThan(1);
+      expect(currentShrinkResult(smallest.open).deviations).toBeLessThanOrEqual(1);
+      expect(smallest.find).toMatchObject({ property: 'I-INT', mutations: ['log-before-propose'] });
+      expect(smallest.find.seed).not.toBe(230);
+    }
+  },
+);
 
 test("a scenario without a violation isn't shrunk", () => {
   expect(prepareShrinkJob(bugText('zookeeper-4643').replace(/^mutations:.*$/m, ''), 'repro.yaml')).toBeNull();

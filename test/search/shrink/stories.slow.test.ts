@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { BUG_FREE_DECISIONS } from '../../../src/ensemble/spec.ts';
 import { addCustomMutation } from '../../../src/mutations/custom-mutations.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
-import { runSeedRange, type HuntSettings } from '../../../src/search/hunt/campaign.ts';
+import { makeSeedRunner, runSeedRange, type HuntSettings } from '../../../src/search/hunt/campaign.ts';
 import { runChunk } from '../../../src/search/hunt/chunk.ts';
 import { addChunkReport, makeHunt, nextChunkTask } from '../../../src/search/hunt/hunt-state.ts';
 import { startRefinement } from '../../../src/search/hunt/refine.ts';
@@ -15,13 +15,19 @@ import { currentShrinkResult, prepareShrinkJob } from '../../../src/search/shrin
 import { findStrategy, makeHuntPlan } from '../../../src/search/strategies/strategy.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
+import { longBecause } from '../../support/long-test.ts';
+import { inFullRun } from '../../support/sample.ts';
 
 const half = (sids: readonly number[], voters: readonly number[]) => 2 * voters.filter((sid) => sids.includes(sid)).length >= voters.length;
 const { id: HALF } = addCustomMutation({ id: 'half', edits: [{ layer: 'zab', set: 'containsQuorum', to: half }] }, '', BUG_FREE_DECISIONS);
 
-function minimizeFirst(settings: HuntSettings, isWanted: (seed: number, repro: string) => boolean) {
-  for (const { find } of runSeedRange(settings, 1, 400)) {
-    if (find === null || !isWanted(find.seed, find.repro ?? '')) continue;
+const SEEDS = Array.from({ length: 400 }, (_, i) => i + 1);
+
+function minimizeFirst(settings: HuntSettings, seeds: readonly number[], isWanted = (_repro: string) => true) {
+  const runSeed = makeSeedRunner(settings);
+  for (const seed of seeds) {
+    const { find } = runSeed(seed);
+    if (find === null || !isWanted(find.repro ?? '')) continue;
     const shrinker = startCounterexampleShrinker(find, settings);
     if (shrinker === null) throw new Error('the find violates nothing');
     while (shrinker.passes.next().done !== true);
@@ -45,24 +51,28 @@ test("minimizing removes the load and the settings that didn't matter", () => {
     const { load, head } = makeHuntPlan('varied', String(seed));
     return load !== undefined && Object.keys(head.ensemble).length > 20;
   };
-  const { after } = minimizeFirst(settingsFor('commit-with-minority', {}), isCrowded);
+  const { after } = minimizeFirst(settingsFor('commit-with-minority', {}), SEEDS.filter(isCrowded));
   expect(after.deviations).toBeLessThanOrEqual(3);
   expect(Object.keys(after.scenario.document.ensemble ?? {})).toEqual([]);
 });
 
-test('"Minimized from" counts the run that was minimized, if that replaced the one that was found', () => {
-  const settings = settingsFor('ephemerals-not-deleted', { properties: ['I-EPH'] });
-  const hunt = makeHunt({ settings, first: 33, last: 100, shard: { index: 1, of: 1 }, goesOn: false, inSeedOrder: true });
-  const host = { now: () => 0, supervise: <T>(run: () => T): T => run() };
-  for (let task = nextChunkTask(hunt); task !== null; task = nextChunkTask(hunt)) addChunkReport(hunt, runChunk(task, host), task, 0);
-  const found = hunt.found[0]!;
-  const { refinement, steps } = startRefinement(found, settings, { minimizes: true });
-  while (steps.next().done !== true);
-  const { reproSeed, deviationsBefore } = refinement.result();
-  const [plain] = runSeedRange({ ...settings, strategy: findStrategy(found.strategy)! }, reproSeed, reproSeed);
-  expect(deviationsBefore).not.toBe(found.deviations);
-  expect(deviationsBefore).toBe(prepareShrinkJob(plain!.find!.repro!, 'plain.yaml')?.from);
-});
+test(
+  '"Minimized from" counts the run that was minimized, if that replaced the one that was found',
+  longBecause('it hunts and minimizes'),
+  () => {
+    const settings = settingsFor('ephemerals-not-deleted', { properties: ['I-EPH'] });
+    const hunt = makeHunt({ settings, first: 33, last: 100, shard: { index: 1, of: 1 }, goesOn: false, inSeedOrder: true });
+    const host = { now: () => 0, supervise: <T>(run: () => T): T => run() };
+    for (let task = nextChunkTask(hunt); task !== null; task = nextChunkTask(hunt)) addChunkReport(hunt, runChunk(task, host), task, 0);
+    const found = hunt.found[0]!;
+    const { refinement, steps } = startRefinement(found, settings, { minimizes: true });
+    while (steps.next().done !== true);
+    const { reproSeed, deviationsBefore } = refinement.result();
+    const [plain] = runSeedRange({ ...settings, strategy: findStrategy(found.strategy)! }, reproSeed, reproSeed);
+    expect(deviationsBefore).not.toBe(found.deviations);
+    expect(deviationsBefore).toBe(prepareShrinkJob(plain!.find!.repro!, 'plain.yaml')?.from);
+  },
+);
 
 /** s3 and s4 commit a session and a write, and then s1 and s2 go on without either. */
 const SPLIT = `name: split
@@ -81,10 +91,12 @@ test("minimizing keeps a lost write, although the session alone would do, and na
   expect(parseScenario(text, 'small.yaml').document.name).toBe('I-LOSS violated after a change to containsQuorum');
 });
 
-test('a run that loses only a session or a reconfiguration gives way to one that loses a write', () => {
-  const losesNoWrite = (_: number, repro: string): boolean => prepareShrinkJob(repro, 'found.yaml')?.shrinking.checked.losesWrite === false;
-  const { open } = minimizeFirst(settingsFor(HALF, { properties: ['I-LOSS'] }), losesNoWrite);
-  expect(open.shrinking.checked.losesWrite).toBe(true);
+inFullRun(() => {
+  test('a run that loses only a session or a reconfiguration gives way to one that loses a write', () => {
+    const losesNoWrite = (repro: string): boolean => prepareShrinkJob(repro, 'found.yaml')?.shrinking.checked.losesWrite === false;
+    const { open } = minimizeFirst(settingsFor(HALF, { properties: ['I-LOSS'] }), SEEDS, losesNoWrite);
+    expect(open.shrinking.checked.losesWrite).toBe(true);
+  });
 });
 
 const SHORT_TICKS = 'tickTime: 200ms, maxNotificationInterval: 1s';

@@ -8,6 +8,7 @@ import { DRAWN_FAULTS, verbOfAction } from '../../../src/search/strategies/drawn
 import { OPERATION_NAMES } from '../../../src/search/strategies/generated-operations.ts';
 import type { HuntPlan } from '../../../src/search/strategies/plan.ts';
 import { makeHuntPlan, PLAIN_SEEDS } from '../../../src/search/strategies/strategy.ts';
+import { inFullRun } from '../../support/sample.ts';
 import { settingsDrawnFor, VARIED_SETTINGS } from './drawn-settings.ts';
 
 const SEEDS = 2000;
@@ -34,11 +35,14 @@ function play(plan: HuntPlan) {
   };
 }
 
-test(`every pair of a setting, a kind of request, and a kind of fault meets within ${SEEDS} seeds`, () => {
-  const missing = new Set(allPairs(VARIED_SETTINGS, REQUESTS, VARIED_FAULTS));
+const PAIRS = allPairs(VARIED_SETTINGS, REQUESTS, VARIED_FAULTS);
+
+/** Returns the pairs that no seed up to `last` has, and the faults that occur although they aren't listed. */
+function findGaps(last: number): { missing: string[]; unlisted: string[] } {
+  const missing = new Set(PAIRS);
   const faultsBySource = new Map<string, Set<string>>();
   const unlisted = new Set<string>();
-  for (let seed = PLAIN_SEEDS + 1; seed <= SEEDS && missing.size > 0; seed++) {
+  for (let seed = PLAIN_SEEDS + 1; seed <= last && missing.size > 0; seed++) {
     const plan = makeHuntPlan('varied', String(seed));
     const settings = settingsDrawnFor(seed);
     const known = faultsBySource.get(plan.strategy) ?? new Set();
@@ -50,6 +54,17 @@ test(`every pair of a setting, a kind of request, and a kind of fault meets with
     for (const fault of faults) (VARIED_FAULTS.includes(fault) ? known : unlisted).add(fault);
     for (const pair of allPairs(settings, requests, faults)) missing.delete(pair);
   }
-  expect([...missing]).toEqual([]);
-  expect([...unlisted]).toEqual([]);
+  return { missing: [...missing], unlisted: [...unlisted] };
+}
+
+test('a few varied seeds bring many pairs together, and draw only the listed faults', () => {
+  const { missing, unlisted } = findGaps(PLAIN_SEEDS + 10);
+  expect(missing.length).toBeLessThan(0.9 * PAIRS.length);
+  expect(unlisted).toEqual([]);
+});
+
+inFullRun(() => {
+  test(`every pair of a setting, a kind of request, and a kind of fault meets within ${SEEDS} seeds`, () => {
+    expect(findGaps(SEEDS)).toEqual({ missing: [], unlisted: [] });
+  });
 });

@@ -10,6 +10,8 @@ import { DRAWN_FAULTS, verbOfAction } from '../../../src/search/strategies/drawn
 import type { FixedEnsemble } from '../../../src/search/strategies/plan.ts';
 import { runWalkBatch } from '../../../src/search/walk/batch.ts';
 import { openRun } from '../../../src/simulation/run-scenario.ts';
+import { longBecause } from '../../support/long-test.ts';
+import { sampleWhere } from '../../support/sample.ts';
 
 const properties = huntedProperties('all sessions');
 const runBatch = (seed: number, ensemble: FixedEnsemble | null = null) => runWalkBatch(seed, BUG_FREE_DECISIONS, { ensemble, properties });
@@ -18,7 +20,7 @@ const runBatch = (seed: number, ensemble: FixedEnsemble | null = null) => runWal
 const batches = [runBatch(23), runBatch(27)];
 const walks = batches.flatMap((batch) => batch.walks);
 
-test("a seed's batch doesn't depend on the batches before it", () => {
+test("a seed's batch doesn't depend on the batches before it", longBecause('it takes a batch of walks'), () => {
   expect(runBatch(23).walks.map(({ acts }) => acts)).toEqual(batches[0]!.walks.map(({ acts }) => acts));
 });
 
@@ -37,7 +39,7 @@ test('walks freeze, crash, and partition servers, and violate nothing', () => {
   expect(walks.flatMap(({ violations }) => violations)).toEqual([]);
 });
 
-test('every action of every walk can be written as a script line', () => {
+test('every action of every walk can be written as a script line', longBecause('it takes a batch of walks'), () => {
   // This seed would freeze a booting server's main thread, which has no name.
   for (const walk of runBatch(7).walks) {
     const script = actionsToScriptLines(walk);
@@ -52,14 +54,20 @@ test('some walks continue from earlier ones, and others start over', () => {
   expect(openings.size).toBeGreaterThan(0.1 * walks.length);
 });
 
-test.for([
+const ENSEMBLES = [
   'ensemble: { servers: 1 }\nclients: [alice]',
   'ensemble: { servers: 2, readOnlyModeEnabled: true }\nclients: [{ name: alice, canBeReadOnly: true }]',
   'ensemble: { servers: 5, observers: 1 }\nclients: [{ name: alice, servers: s1 }, bob, carol]',
   'network: { latency: 40ms }',
-])("walks keep a user's ensemble, and violate nothing: %j", (text) => {
-  const ensemble = fixedEnsembleOf(parseScenario(`name: mine\n${text}`, 'mine.yaml'));
-  const { plan, violations } = runBatch(1, ensemble).last.result;
-  expect(plan.head).toMatchObject(ensemble.head);
-  expect(violations).toEqual([]);
-});
+];
+
+test.for(sampleWhere(ENSEMBLES, (text) => text.includes('observers')))(
+  "walks keep a user's ensemble, and violate nothing: %j",
+  longBecause('it takes a batch of walks'),
+  (text) => {
+    const ensemble = fixedEnsembleOf(parseScenario(`name: mine\n${text}`, 'mine.yaml'));
+    const { plan, violations } = runBatch(1, ensemble).last.result;
+    expect(plan.head).toMatchObject(ensemble.head);
+    expect(violations).toEqual([]);
+  },
+);

@@ -24,7 +24,7 @@ import {
 } from '../../support/election-world.ts';
 import { repeats } from '../../support/sample.ts';
 
-const SEEDS = Array.from({ length: repeats(25, 10) }, (_, i) => String(i + 1));
+const SEEDS = Array.from({ length: repeats(25, 4) }, (_, i) => String(i + 1));
 
 function makeRunning(voters: readonly number[], options: ElectionOptions = {}): ElectionWorld {
   const ensemble = makeElectionWorld(voters, options);
@@ -261,20 +261,18 @@ test('votes ordered by zxid and id without the epoch do not settle on the highes
 
 test("an election may never finish if votes aren't totally ordered [ZOOKEEPER-1419]", () => {
   const histories = { 1: { zxid: 0, epoch: 2 }, 2: { zxid: 0, epoch: 1 }, 3: { zxid: 0, epoch: 1 } };
-  const ensemble = makeElectionWorld([1, 2, 3], {
-    histories,
-    decisions: {
-      voteBeats: (candidate, mine) =>
-        candidate.peerEpoch > mine.peerEpoch ||
-        candidate.zxid > mine.zxid ||
-        (candidate.zxid === mine.zxid && candidate.leader > mine.leader),
-    },
-    traced: false,
-    seed: '2', // About half of all seeds loop forever. In the others the order of messages ends the election.
-  });
-  startServers(ensemble, 1, 2, 3);
-  runUntil(ensemble.world, 60_000_000, 200_000);
-  for (const sid of [1, 2, 3]) expect(peerOf(ensemble, sid).state).toBe('LOOKING');
+  const countLooking = (decisions: ElectionOptions['decisions'] = {}): number => {
+    // About half of all seeds loop forever. In the others the order of messages ends the election.
+    const ensemble = makeElectionWorld([1, 2, 3], { histories, decisions, traced: false, seed: '2' });
+    startServers(ensemble, 1, 2, 3);
+    runUntil(ensemble.world, 60_000_000, repeats(200_000, 20_000));
+    return [1, 2, 3].filter((sid) => peerOf(ensemble, sid).state === 'LOOKING').length;
+  };
+  const partialOrder: typeof voteBeats = (candidate, mine) =>
+    candidate.peerEpoch > mine.peerEpoch || candidate.zxid > mine.zxid || (candidate.zxid === mine.zxid && candidate.leader > mine.leader);
+
+  expect(countLooking({ voteBeats: partialOrder })).toBe(3);
+  expect(countLooking()).toBe(0);
 });
 
 test('a forked election runs identically to the original, traced or not', () => {

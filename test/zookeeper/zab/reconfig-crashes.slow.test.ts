@@ -3,8 +3,9 @@
 import { expect, test } from 'vitest';
 import type { DecisionTable } from '../../../src/mutations/mutation.ts';
 import type { ZabDecisions } from '../../../src/zookeeper/zab/decisions.ts';
-import { listRestarts, risksLoss, tryRestart, type MemberChange } from '../../support/reconfig-crashes.ts';
-import { repeats } from '../../support/sample.ts';
+import { longBecause } from '../../support/long-test.ts';
+import { listRestarts, risksLoss, serversOf, tryRestart, type MemberChange } from '../../support/reconfig-crashes.ts';
+import { IS_FULL_RUN, repeats } from '../../support/sample.ts';
 
 const CHANGES = {
   'growing from one voter to two': { from: [1], to: [1, 2] },
@@ -17,27 +18,38 @@ const CHANGES = {
   'replacing both followers': { from: [1, 2, 3], to: [3, 4, 5] },
 } satisfies Record<string, MemberChange>;
 
-const ONE_IN = repeats(1, 47);
+const RESTART_ONE_IN = repeats(1, 19);
 const TIMEOUT_MS = 1_800_000;
 
-test.for(Object.entries(CHANGES))('fixed loses nothing and recovers from any crashes while %s', { timeout: TIMEOUT_MS }, ([, change]) => {
-  const failures: string[] = [];
-  let count = 0;
-  for (const restart of listRestarts(change, (table) => table)) {
-    if (count++ % ONE_IN === 0) failures.push(...tryRestart(restart).map((failure) => `${restart.name}: ${failure}`));
-  }
-  expect(count).toBeGreaterThan(10);
-  expect(failures.slice(0, 10)).toEqual([]);
-});
+test.for(Object.entries(CHANGES))(
+  'fixed loses nothing and recovers from any crashes while %s',
+  { timeout: TIMEOUT_MS, ...longBecause('it crashes servers at every step of the change') },
+  ([, change]) => {
+    // The number of crashes at each step is a power of two, so an odd stride reaches every subset.
+    const crashOneIn = repeats(1, 2 ** (serversOf(change).length + 1) - 1);
+    let crashes = 0;
+    const isTried = (): boolean => crashes++ % crashOneIn === 0;
 
-test.for<[keyof ZabDecisions, keyof typeof CHANGES, string]>([
-  ['commitsWithoutOldQuorum', 'replacing both followers', 'I-LOSS'],
-  ['nonVoterRejectsShorterLog', 'growing from three voters to four', 'no leader'],
-  ['dropsRoundOfEmptyVote', 'growing from one voter to two', 'no leader'],
-])('the same crashes show the harm of %s while %s', { timeout: TIMEOUT_MS }, ([rule, change, harm]) => {
+    const failures: string[] = [];
+    let count = 0;
+    for (const restart of listRestarts(change, (table) => table, isTried)) {
+      if (count++ % RESTART_ONE_IN === 0) failures.push(...tryRestart(restart).map((failure) => `${restart.name}: ${failure}`));
+    }
+    expect(count).toBeGreaterThan(10);
+    expect(failures.slice(0, 10)).toEqual([]);
+  },
+);
+
+// CI crashes only the servers in the last column.
+test.for<[keyof ZabDecisions, keyof typeof CHANGES, string, number[]]>([
+  ['commitsWithoutOldQuorum', 'replacing both followers', 'I-LOSS', [1, 2, 4, 5]],
+  ['nonVoterRejectsShorterLog', 'growing from three voters to four', 'no leader', [2, 3]],
+  ['dropsRoundOfEmptyVote', 'growing from one voter to two', 'no leader', [1]],
+])('the same crashes show the harm of %s while %s', { timeout: TIMEOUT_MS }, ([rule, change, harm, crashed]) => {
   const withRule = (table: DecisionTable): DecisionTable => ({ ...table, zab: { ...table.zab, [rule]: true } });
+  const isTried = (sids: readonly number[]): boolean => IS_FULL_RUN || sids.join() === crashed.join();
   const findHarm = (): boolean => {
-    for (const restart of listRestarts(CHANGES[change], withRule)) {
+    for (const restart of listRestarts(CHANGES[change], withRule, isTried)) {
       const isWorthTrying = harm !== 'I-LOSS' || risksLoss(CHANGES[change], restart);
       if (isWorthTrying && tryRestart(restart).includes(harm)) return true;
     }
