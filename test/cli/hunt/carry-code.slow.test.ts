@@ -5,7 +5,9 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import type { HuntJson } from '../../../src/cli/hunt/json.ts';
+import { parseHuntOptions } from '../../../src/cli/hunt/options.ts';
 import { readBuiltInScenario } from '../../../src/cli/io/scenario-input.ts';
+import { refineUntil } from '../../../src/cli/workers/refine-task.ts';
 import { BUG_FREE_DECISIONS } from '../../../src/ensemble/spec.ts';
 import { embedStudentCode } from '../../../src/lab/embed-code.ts';
 import { namedRuleEdits } from '../../../src/lab/own-rules.ts';
@@ -16,8 +18,10 @@ import { openRun, runToEnd } from '../../../src/simulation/run-scenario.ts';
 import type { ScenarioCheckResult } from '../../../web/protocol/assist.ts';
 import { handleEditorRequest } from '../../../web/worker/assist.ts';
 import { prepareDraftCode } from '../../../web/worker/load-sandbox.ts';
-import { zablab } from '../../support/command-line.ts';
-import { newFolder } from '../../support/folder.ts';
+import { zablab, type Ran } from '../../support/command-line.ts';
+import { newFolder, savedAs } from '../../support/folder.ts';
+import { longBecause } from '../../support/long-test.ts';
+import { inFullRun } from '../../support/sample.ts';
 
 const SCRIPT = 'name: a\nclients: [a]\nscript: [until: all serving, a: create /a]\n';
 const EARLY_START = "newLeaderPlan = ['snapshot', 'start-processors', 'append-synced', 'fsync', 'write-current-epoch', 'ack']";
@@ -49,7 +53,7 @@ test.for([
 test.for([
   ['explore', 'models/joining-follower', '--out', 'found.yaml'],
   ['hunt', 'failures/leader-crash', '--sweep', '--runs', '1', '--out', '.'],
-])("%s saves the user's code with its counterexample", async (words) => {
+])("%s saves the user's code with its counterexample", longBecause('it runs a whole sweep or exploration'), async (words) => {
   const folder = newFolder();
   const source = `export const ${words[0] === 'explore' ? `commitNeedsPending = true, keepsPendingAfterNewLeader = false, ${EARLY_START}` : 'commits = (isQuorum) => isQuorum'};`;
   writeFileSync(join(folder, 'mine.mjs'), source);
@@ -85,13 +89,31 @@ test("explore warns if the runs that it saves need the user's file", async () =>
   expect(results.warnings).toContainEqual(expect.stringMatching(/^Your file is needed/));
 });
 
-test('a rule that hangs during the search for harm ends it, and the broken rule is still reported', async () => {
-  const file = join(newFolder(), 'hangs.mjs');
-  writeFileSync(file, 'export const commits = (_, acks) => { while (acks[0] === 1); return true; };');
-  const { code, out } = await zablab(['hunt', '--bug', file, '--runs', '100', '--jobs', '1']);
+const HANGS_LATER = 'export const commits = (_, acks) => { while (acks[0] === 1); return true; };';
+
+function expectHangReported({ code, out }: Ran): void {
   expect(out.replaceAll(/\s+/g, ' ')).toMatch(/A server broke a rule.*a run hung.*commits doesn't return/);
   expect(out).not.toMatch(/showed no harm|To search longer/);
   expect(code).toBe(1);
+}
+
+test('a rule that hangs during the search for harm ends it, and the broken rule is still reported', async () => {
+  const folder = newFolder();
+  const { found, mutations } = JSON.parse((await hunt('hangs.mjs', HANGS_LATER, '--runs', '100', '--json', '--out', folder)).out);
+  const { settings } = parseHuntOptions({ mutate: mutations }, null);
+  // The command's own watchdog would wait for half a minute.
+  const refined = await refineUntil({ found: found[0], settings, minimizes: true, deadlineMs: Infinity }, () => false, 600);
+
+  const file = join(folder, 'hunt.json');
+  const json = JSON.parse(readFileSync(file, 'utf8'));
+  writeFileSync(file, JSON.stringify({ ...json, found: [{ ...refined, repro: json.found[0].repro }] }));
+  expectHangReported(await zablab(['hunt', '--merge', folder]));
+});
+
+inFullRun(() => {
+  test("the command's own watchdog ends a search for harm that hangs", async () => {
+    expectHangReported(await zablab(['hunt', '--bug', savedAs('hangs.mjs', HANGS_LATER), '--runs', '100', '--jobs', '1']));
+  });
 });
 
 test('a search for harm that runs out of memory after a rule has thrown reports both', async () => {
@@ -156,11 +178,15 @@ test.for([
   ['export const leaderAppliesAt = "never";', /leaderAppliesAt must be one of commit, proposal/],
   ['export default { id: "x", edits: [{ plan: "flushPlan", insert: "x", before: "end" }] };', /isn't an edit/],
   ['export const commits = () => process.pid > 0;', /'?process'? is not defined/],
-] as const)('carried code is located when it fails: %s', async ([source, message]) => {
-  const { code, err } = await zablab(['run', '-'], { stdin: carrying(source) });
-  expect(err).toMatch(message);
-  expect([code, /<stdin>:\d+:\d+: /.test(err)]).toEqual([2, true]);
-});
+] as const)(
+  'carried code is located when it fails: %s',
+  longBecause('one rule has to use up its time limit'),
+  async ([source, message]) => {
+    const { code, err } = await zablab(['run', '-'], { stdin: carrying(source) });
+    expect(err).toMatch(message);
+    expect([code, /<stdin>:\d+:\d+: /.test(err)]).toEqual([2, true]);
+  },
+);
 
 test("the editor checks a draft with its own code, and shows the code's errors at its key", async () => {
   const check = async (text: string) =>

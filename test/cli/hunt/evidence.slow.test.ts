@@ -6,6 +6,8 @@ import { expect, test } from 'vitest';
 import { huntJson, type HuntJson } from '../../../src/cli/hunt/json.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
+import { longBecause } from '../../support/long-test.ts';
+import { sampleOf } from '../../support/sample.ts';
 
 async function hunt(folder: string, flags: string): Promise<HuntJson> {
   return huntJson.parse(JSON.parse((await zablab(['hunt', ...flags.split(' '), '--jobs', '1', '--json', '--out', folder])).out));
@@ -22,16 +24,25 @@ async function report(folder: string, change: (json: HuntJson) => Partial<HuntJs
 
 const EARLY_ACK = '--bug ack-before-fsync --strategy all --seeds 500..520';
 
-test('a hunt extends a broken rule into harm, and says so', async () => {
-  const folder = newFolder();
-  const [found] = (await hunt(folder, EARLY_ACK)).found;
-  expect(found).toMatchObject({ property: 'I-LOSS', brokenRule: 'I-SPEC', mutations: ['ack-before-fsync'], shrunk: true });
-  const replayed = await zablab(['replay', '-'], { stdin: found?.repro ?? '' });
-  expect(replayed.out.replaceAll(/\s+/g, ' ')).toContain(`: ${found?.sentence}`);
-  expect(found?.sentence).toContain('without committed transaction');
-  expect(await report(folder)).toContain(`(I-LOSS) ${found?.sentence}. Cause: ack-before-fsync`);
-  expect(await report(folder)).toContain('That run violated I-SPEC');
-});
+const RULE_BREAKERS = [
+  { bug: 'commit-with-minority', brokenRule: 'I-DUR', flags: '--bug commit-with-minority --runs 9' },
+  { bug: 'ack-before-fsync', brokenRule: 'I-SPEC', flags: EARLY_ACK },
+];
+
+test.for(sampleOf(RULE_BREAKERS, 1))(
+  'a hunt extends the rule that $bug breaks into harm, and says so',
+  longBecause('it searches for harm and minimizes it'),
+  async ({ bug, brokenRule, flags }) => {
+    const folder = newFolder();
+    const [found] = (await hunt(folder, flags)).found;
+    expect(found).toMatchObject({ property: 'I-LOSS', brokenRule, mutations: [bug], shrunk: true });
+    const replayed = await zablab(['replay', '-'], { stdin: found?.repro ?? '' });
+    expect(replayed.out.replaceAll(/\s+/g, ' ')).toContain(`: ${found?.sentence}`);
+    expect(found?.sentence).toContain('without committed transaction');
+    expect(await report(folder)).toContain(`(I-LOSS) ${found?.sentence}. Cause: ${bug}`);
+    expect(await report(folder)).toContain(`That run violated ${brokenRule}`);
+  },
+);
 
 test('a hunt says when it has only a broken rule, and that an unknown violation may be a false alarm', async () => {
   const folder = newFolder();
@@ -68,7 +79,7 @@ test("a hunt doesn't turn off a bug that only changes a seed's timing", async ()
 
 test('a hunt without --seeds says which seeds it ran and how to continue', async () => {
   const folder = newFolder();
-  const { runs } = await hunt(folder, '--budget 1ms');
+  const { runs } = await hunt(folder, '--budget 1ms --strategy episodes');
   expect(await report(folder)).toContain(`Ran seeds 1..${runs}. To continue with new ones, add \`--seeds ${runs + 1}..${runs + 1000}\`.`);
   expect(await report(folder, () => ({ seeds: { first: 1, last: runs } }))).not.toContain('To continue');
 });

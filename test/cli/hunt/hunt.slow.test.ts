@@ -11,110 +11,134 @@ import { HARM_LEVELS, harmLevelOf } from '../../../src/search/hunt/harm-level.ts
 import { openRun } from '../../../src/simulation/run-scenario.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
+import { longBecause } from '../../support/long-test.ts';
 import { expectTexts } from '../../support/messages.ts';
 
 const ALONE = ['--jobs', '1'] as const;
 
-test('hunt finds an injected bug, names the mutation, writes a shrunk file that replays, and exits with 1', async () => {
-  const out = newFolder();
-  const junit = join(out, 'junit.xml');
-  const hunted = await zablab([
-    'hunt',
-    '--mutate',
-    'ZOOKEEPER-2845',
-    '--strategy',
-    'all',
-    '--json',
-    '--out',
-    out,
-    '--junit',
-    junit,
-    ...ALONE,
-  ]);
-  expect(hunted.code).toBe(1);
-  const json = huntJson.parse(JSON.parse(hunted.out));
-  expect(json).toMatchObject({ preset: 'fixed', mutations: ['ZOOKEEPER-2845'], complete: true, canary: { found: true } });
-  const [first] = json.found;
-  expect(first).toMatchObject({ mutation: 'ZOOKEEPER-2845', shrunk: true, runsToFind: json.runs });
-  expect(first?.deviations).toBeLessThanOrEqual(12);
-  expect(json.firstSync?.runs).toBeLessThanOrEqual(json.runs);
-  const file = readdirSync(out).find((name) => name.endsWith('.yaml')) ?? '';
-  expect(readFileSync(join(out, file), 'utf8')).toBe(first?.repro);
-  expect(readFileSync(junit, 'utf8')).toContain(`<failure type="${first?.property}"`);
-  expect(await zablab(['replay', join(out, file)])).toMatchObject({ code: 0, out: expect.stringContaining('Reproduced ') });
-});
+/** A chunk has 16 seeds, so tests that only count several chunks' runs hunt this small ensemble. */
+const SMALL = { stdin: 'name: Small\nensemble: { servers: 1 }\nclients: [alice]\n' };
+const HUNT_SMALL = ['hunt', '-', '--strategy', 'episodes'] as const;
 
-test('hunt --preset reports each bug once, named after the mutations in its counterexample', async () => {
-  const folder = newFolder();
-  const { out } = await zablab([
-    'hunt',
-    '--preset',
-    '3.6.2',
-    '--strategy',
-    'mixed',
-    '--seeds',
-    '1..3',
-    '--json',
-    '--out',
-    folder,
-    ...ALONE,
-  ]);
-  const { found } = huntJson.parse(JSON.parse(out));
-  expect(found.length).toBeGreaterThan(1);
-  const needed = found.map(({ property, mutations }) => `${property} ${mutations.join()}`);
-  expect(new Set(needed).size).toBe(found.length);
-  const inFiles = found.map(({ repro }) => openRun(parseScenario(repro, 'found.yaml')).mutations.map(({ id }) => id));
-  expect(inFiles).toEqual(found.map(({ mutations }) => mutations));
-  const report = (await zablab(['hunt', '--merge', folder, '--level', 'detail'])).out;
-  const brief = (await zablab(['hunt', '--merge', folder])).out.split('\n');
-  expect(brief[0]).toMatch(/^Found \d+ of the \d+ known bugs in 3\.6\.2/);
-  expect(brief.length).toBeLessThan(found.length + 15);
-  const listed = brief.flatMap((line) => found.find(({ mutation }) => line.startsWith(`  ${mutation}:`)) ?? []);
-  expect(listed).toHaveLength(found.length);
-  const ranks = listed.map((each) => HARM_LEVELS.indexOf(harmLevelOf(each)));
-  expect(new Set(ranks).size).toBeGreaterThan(1);
-  expect(ranks).toEqual(ranks.toSorted((a, b) => a - b));
-  const { missed = [] } = huntJson.parse(JSON.parse(out));
-  expect([...new Set([...missed, ...inFiles.flat()])].toSorted()).toEqual(
-    presetMutations('3.6.2')
-      ?.map(({ id }) => id)
-      .toSorted(),
-  );
-  expect(missed.filter((id) => inFiles.flat().includes(id) || !report.includes(id))).toEqual([]);
-});
+/** The default hunt finds this bug at seed 11. */
+const EARLY_FIND = ['--mutate', 'ZOOKEEPER-2845', '--seeds', '11..32', '--no-shrink'] as const;
 
-test('shards run different seeds, and --merge counts each chunk once', async () => {
-  const [one, two, all] = [newFolder(), newFolder(), newFolder()];
-  const hunt = (...more: string[]): Promise<unknown> => zablab(['hunt', '--seeds', '1..32', '--strategy', 'episodes', ...ALONE, ...more]);
-  await hunt('--shard', '1/2', '--out', one);
-  await hunt('--shard', '2/2', '--out', two);
-  await hunt('--out', all);
-  const merge = async (...folders: string[]) => huntJson.parse(JSON.parse((await zablab(['hunt', '--json', '--merge', ...folders])).out));
-  const [both, twice, whole] = [await merge(one, two), await merge(one, two, one), await merge(all)];
-  expect(both.runs).toBe(32);
-  const figures = ({ runs, events, coverage, faults, syncs, found }: typeof both) => ({ runs, events, coverage, faults, syncs, found });
-  expect(figures(both)).toEqual(figures(whole));
-  expect(figures(twice)).toEqual(figures(both));
-  expect((await zablab(['hunt', '--merge', one, join(one, 'nowhere')])).code).toBe(2);
-});
+test(
+  'hunt finds an injected bug, names the mutation, writes a shrunk file that replays, and exits with 1',
+  longBecause('it hunts and minimizes from end to end'),
+  async () => {
+    const out = newFolder();
+    const junit = join(out, 'junit.xml');
+    const hunted = await zablab([
+      'hunt',
+      '--mutate',
+      'ZOOKEEPER-2845',
+      '--strategy',
+      'all',
+      '--json',
+      '--out',
+      out,
+      '--junit',
+      junit,
+      ...ALONE,
+    ]);
+    expect(hunted.code).toBe(1);
+    const json = huntJson.parse(JSON.parse(hunted.out));
+    expect(json).toMatchObject({ preset: 'fixed', mutations: ['ZOOKEEPER-2845'], complete: true, canary: { found: true } });
+    const [first] = json.found;
+    expect(first).toMatchObject({ mutation: 'ZOOKEEPER-2845', shrunk: true, runsToFind: json.runs });
+    expect(first?.deviations).toBeLessThanOrEqual(12);
+    expect(json.firstSync?.runs).toBeLessThanOrEqual(json.runs);
+    const file = readdirSync(out).find((name) => name.endsWith('.yaml')) ?? '';
+    expect(readFileSync(join(out, file), 'utf8')).toBe(first?.repro);
+    expect(readFileSync(junit, 'utf8')).toContain(`<failure type="${first?.property}"`);
+    expect(await zablab(['replay', join(out, file)])).toMatchObject({ code: 0, out: expect.stringContaining('Reproduced ') });
+  },
+);
 
-test('hunt --merge counts overlapping seeds once, and distinguishes a partial hunt from a complete one', async () => {
-  const [some, more, part, small] = [newFolder(), newFolder(), newFolder(), newFolder()];
-  const hunt = (out: string, ...argv: string[]): Promise<unknown> => zablab(['hunt', '--strategy', 'pct', ...ALONE, '--out', out, ...argv]);
-  await hunt(some, '--seeds', '1..20');
-  await hunt(more, '--seeds', '1..24');
-  await hunt(part, '--seeds', '1..32', '--shard', '2/2');
-  await hunt(small, 'failures/leader-crash', '--seeds', '1..2');
-  const merge = async (...folders: string[]) => zablab(['hunt', '--json', '--merge', ...folders]);
-  expect(JSON.parse((await merge(some, more)).out)).toMatchObject({ runs: 24, complete: true, seeds: { first: 1, last: 24 } });
-  expect(JSON.parse((await merge(part)).out)).toMatchObject({ runs: 16, complete: false });
-  expect(await merge(some, small)).toMatchObject({ code: 2, err: expect.stringContaining('different settings') });
-});
+test(
+  'hunt --preset reports each bug once, named after the mutations in its counterexample',
+  longBecause("it minimizes several of a release's bugs"),
+  async () => {
+    const folder = newFolder();
+    const { out } = await zablab([
+      'hunt',
+      '--preset',
+      '3.6.2',
+      '--strategy',
+      'mixed',
+      '--seeds',
+      '1..3',
+      '--json',
+      '--out',
+      folder,
+      ...ALONE,
+    ]);
+    const { found } = huntJson.parse(JSON.parse(out));
+    expect(found.length).toBeGreaterThan(1);
+    const needed = found.map(({ property, mutations }) => `${property} ${mutations.join()}`);
+    expect(new Set(needed).size).toBe(found.length);
+    const inFiles = found.map(({ repro }) => openRun(parseScenario(repro, 'found.yaml')).mutations.map(({ id }) => id));
+    expect(inFiles).toEqual(found.map(({ mutations }) => mutations));
+    const report = (await zablab(['hunt', '--merge', folder, '--level', 'detail'])).out;
+    const brief = (await zablab(['hunt', '--merge', folder])).out.split('\n');
+    expect(brief[0]).toMatch(/^Found \d+ of the \d+ known bugs in 3\.6\.2/);
+    expect(brief.length).toBeLessThan(found.length + 15);
+    const listed = brief.flatMap((line) => found.find(({ mutation }) => line.startsWith(`  ${mutation}:`)) ?? []);
+    expect(listed).toHaveLength(found.length);
+    const ranks = listed.map((each) => HARM_LEVELS.indexOf(harmLevelOf(each)));
+    expect(new Set(ranks).size).toBeGreaterThan(1);
+    expect(ranks).toEqual(ranks.toSorted((a, b) => a - b));
+    const { missed = [] } = huntJson.parse(JSON.parse(out));
+    expect([...new Set([...missed, ...inFiles.flat()])].toSorted()).toEqual(
+      presetMutations('3.6.2')
+        ?.map(({ id }) => id)
+        .toSorted(),
+    );
+    expect(missed.filter((id) => inFiles.flat().includes(id) || !report.includes(id))).toEqual([]);
+  },
+);
+
+test(
+  'shards run different seeds, and --merge counts each chunk once',
+  longBecause('it needs two chunks, and runs them twice'),
+  async () => {
+    const [one, two, all] = [newFolder(), newFolder(), newFolder()];
+    const hunt = (...more: string[]): Promise<unknown> => zablab(['hunt', '--seeds', '1..18', '--strategy', 'episodes', ...ALONE, ...more]);
+    await hunt('--shard', '1/2', '--out', one);
+    await hunt('--shard', '2/2', '--out', two);
+    await hunt('--out', all);
+    const merge = async (...folders: string[]) => huntJson.parse(JSON.parse((await zablab(['hunt', '--json', '--merge', ...folders])).out));
+    const [both, twice, whole] = [await merge(one, two), await merge(one, two, one), await merge(all)];
+    expect(both.runs).toBe(18);
+    const figures = ({ runs, events, coverage, faults, syncs, found }: typeof both) => ({ runs, events, coverage, faults, syncs, found });
+    expect(figures(both)).toEqual(figures(whole));
+    expect(figures(twice)).toEqual(figures(both));
+    expect((await zablab(['hunt', '--merge', one, join(one, 'nowhere')])).code).toBe(2);
+  },
+);
+
+test(
+  'hunt --merge counts overlapping seeds once, and distinguishes a partial hunt from a complete one',
+  longBecause('it needs several hunts of two chunks'),
+  async () => {
+    const [some, more, part, small] = [newFolder(), newFolder(), newFolder(), newFolder()];
+    const hunt = (out: string, ...argv: string[]) => zablab(['hunt', '--strategy', 'pct', ...ALONE, '--out', out, ...argv], SMALL);
+    await hunt(some, '-', '--seeds', '1..20');
+    await hunt(more, '-', '--seeds', '1..24');
+    await hunt(part, '-', '--seeds', '1..32', '--shard', '2/2');
+    await hunt(small, 'failures/leader-crash', '--seeds', '1..2');
+    const merge = async (...folders: string[]) => zablab(['hunt', '--json', '--merge', ...folders]);
+    expect(JSON.parse((await merge(some, more)).out)).toMatchObject({ runs: 24, complete: true, seeds: { first: 1, last: 24 } });
+    expect(JSON.parse((await merge(part)).out)).toMatchObject({ runs: 16, complete: false });
+    expect(await merge(some, small)).toMatchObject({ code: 2, err: expect.stringContaining('different settings') });
+  },
+);
 
 test('hunt --merge reports the worst canary result and keeps unknown bugs separate', async () => {
   const folders = [newFolder(), newFolder()];
   for (const [i, folder] of folders.entries()) {
-    await zablab(['hunt', '--mutate', 'ZOOKEEPER-2845', '--no-shrink', '--seeds', '1..32', '--out', folder, ...ALONE]);
+    await zablab(['hunt', ...EARLY_FIND, '--out', folder, ...ALONE]);
     const file = join(folder, 'hunt.json');
     const json = huntJson.parse(JSON.parse(readFileSync(file, 'utf8')));
     const found = json.found.map((each) => ({ ...each, mutations: [], mutation: null, kind: `way ${i}` }));
@@ -180,7 +204,7 @@ test('hunt --coverage names the settings, requests, messages, and faults that it
 });
 
 test('hunt --all stops once it has found every known bug', async () => {
-  const { out } = await zablab(['hunt', '--mutate', 'ZOOKEEPER-2845', '--all', '--no-shrink', '--json', '--seeds', '1..999999', ...ALONE]);
+  const { out } = await zablab(['hunt', '--mutate', 'ZOOKEEPER-2845', '--all', '--no-shrink', '--json', '--seeds', '11..999999', ...ALONE]);
   expect(JSON.parse(out)).toMatchObject({ found: [{ mutation: 'ZOOKEEPER-2845' }], complete: true });
 });
 
@@ -194,7 +218,7 @@ test('hunt exits with 1 and says why when the invariant was never exercised', as
 });
 
 test('hunt reports the requested seed range when its time budget runs out', async () => {
-  const { code, out } = await zablab(['hunt', '--seeds', '1..999999', '--budget', '1ms', ...ALONE]);
+  const { code, out } = await zablab([...HUNT_SMALL, '--seeds', '1..999999', '--budget', '1ms', ...ALONE], SMALL);
   expect(code).toBe(0);
   expect(out).toContain('1 to 999,999');
 });
@@ -206,23 +230,23 @@ test('hunt accepts a standalone server and a client with its own server list', a
   expect(alone).toMatchObject({ code: 0, err: '' });
 });
 
-test('hunt --resume gets the same results as an uninterrupted hunt', async () => {
+test('hunt --resume gets the same results as an uninterrupted hunt', longBecause('it needs two chunks, and runs them twice'), async () => {
   const [part, whole] = [newFolder(), newFolder()];
   const hunt = (out: string, seeds: string, ...argv: string[]) =>
     zablab(['hunt', '--strategy', 'pct', '--seeds', seeds, '--json', ...ALONE, '--out', out, ...argv]);
   await hunt(part, '5..9');
-  const resumed = JSON.parse((await hunt(part, '1..24', '--resume')).out);
-  const { runs, events, coverage, faults, syncs, complete } = JSON.parse((await hunt(whole, '1..24')).out);
-  expect(resumed).toMatchObject({ runs, events, coverage, faults, syncs, complete, seeds: { first: 1, last: 24 } });
+  const resumed = JSON.parse((await hunt(part, '1..18', '--resume')).out);
+  const { runs, events, coverage, faults, syncs, complete } = JSON.parse((await hunt(whole, '1..18')).out);
+  expect(resumed).toMatchObject({ runs, events, coverage, faults, syncs, complete, seeds: { first: 1, last: 18 } });
   expect(readdirSync(part)).toEqual(['hunt.json']);
-  const other = await zablab(['hunt', '--strategy', 'random', '--seeds', '1..24', ...ALONE, '--out', part, '--resume']);
+  const other = await zablab(['hunt', '--strategy', 'random', '--seeds', '1..18', ...ALONE, '--out', part, '--resume']);
   expect(other).toMatchObject({ code: 2, err: expect.stringContaining('strategy episodes') });
 });
 
 test('hunt prints its counterexamples when it cannot write to the output directory', async () => {
   const out = newFolder();
   mkdirSync(join(out, 'hunt.json.tmp'));
-  const hunted = await zablab(['hunt', '--mutate', 'ZOOKEEPER-2845', '--no-shrink', ...ALONE, '--out', out]);
+  const hunted = await zablab(['hunt', ...EARLY_FIND, ...ALONE, '--out', out]);
   expect(hunted).toMatchObject({ code: 2, err: expect.stringContaining("can't write to") });
   expect(hunted.out).toMatch(/Cause: ZOOKEEPER-2845[^]*\n---\nname: /);
 });
@@ -236,7 +260,7 @@ test('hunt refuses to overwrite a directory that holds an earlier hunt', async (
   expect(readFileSync(join(out, 'hunt.json'), 'utf8')).toBe('precious');
 });
 
-test('hunt saves its counterexamples on SIGTERM', async () => {
+test('hunt saves its counterexamples on SIGTERM', longBecause('it hunts a release in a new process'), async () => {
   const out = newFolder();
   const argv = ['hunt', '--preset', '3.6.2', '--budget', '10min', '--jobs', '1', '--out', out];
   const child = spawn(process.execPath, ['src/cli/zablab.mjs', ...argv], { stdio: 'ignore' });
@@ -249,30 +273,37 @@ test('hunt saves its counterexamples on SIGTERM', async () => {
   expect(found.map(({ repro }) => repro)).toEqual(files());
 });
 
-test('hunt skips and lists seeds that crash every worker thread', () => {
+test('hunt skips and lists seeds that crash every worker thread', longBecause('it starts several threads'), () => {
   const deadly = `
     import { parentPort } from 'node:worker_threads';
     const on = parentPort?.on;
     if (on) parentPort.on = (name, run) => on.call(parentPort, name, (task) => (task?.first === 17 ? process.exit(1) : run(task)));
   `;
   const preload = ['--import', `data:text/javascript,${encodeURIComponent(deadly)}`];
-  const argv = ['hunt', '--json', '--seeds', '1..33', '--strategy', 'episodes', '--jobs', '2'];
-  const { status, stdout, stderr } = spawnSync(process.execPath, [...preload, 'src/cli/zablab.mjs', ...argv], { encoding: 'utf8' });
+  const argv = [...HUNT_SMALL, '--json', '--seeds', '1..33', '--jobs', '2'];
+  const { status, stdout, stderr } = spawnSync(process.execPath, [...preload, 'src/cli/zablab.mjs', ...argv], {
+    encoding: 'utf8',
+    input: SMALL.stdin,
+  });
   expect(JSON.parse(stdout)).toMatchObject({ runs: 17, complete: false, notRun: [{ first: 17, last: 32 }] });
   expect(stderr).toContain('17 to 32');
   expect(status).toBe(1);
 });
 
-test('hunt gets the same results with two worker threads as with one job', async () => {
-  const argv = ['hunt', '--json', '--seeds', '1..18', '--strategy', 'episodes'];
-  const { stdout } = spawnSync(process.execPath, ['src/cli/zablab.mjs', ...argv, '--jobs', '2'], { encoding: 'utf8' });
-  const [both, one] = [stdout, (await zablab([...argv, ...ALONE])).out].map((text) => {
-    const { chunks, runs, events, coverage, canary } = huntJson.parse(JSON.parse(text));
-    return { chunks: chunks.map((chunk) => ({ ...chunk, wallMs: 0, build: '' })), runs, events, coverage, canary };
-  });
-  expect(both?.chunks).toHaveLength(2);
-  expect(both).toEqual(one);
-});
+test(
+  'hunt gets the same results with two worker threads as with one job',
+  longBecause('each new thread compiles the simulator'),
+  async () => {
+    const argv = ['hunt', '--json', '--seeds', '1..18', '--strategy', 'episodes'];
+    const { stdout } = spawnSync(process.execPath, ['src/cli/zablab.mjs', ...argv, '--jobs', '2'], { encoding: 'utf8' });
+    const [both, one] = [stdout, (await zablab([...argv, ...ALONE])).out].map((text) => {
+      const { chunks, runs, events, coverage, canary } = huntJson.parse(JSON.parse(text));
+      return { chunks: chunks.map((chunk) => ({ ...chunk, wallMs: 0, build: '' })), runs, events, coverage, canary };
+    });
+    expect(both?.chunks).toHaveLength(2);
+    expect(both).toEqual(one);
+  },
+);
 
 test('hunt uses the ensemble and mutations of a scenario file', async () => {
   const { out, code } = await zablab(['hunt', 'bugs/zookeeper-2845', '--json', '--no-shrink', ...ALONE]);
@@ -282,23 +313,27 @@ test('hunt uses the ensemble and mutations of a scenario file', async () => {
   expect(json.found[0]?.repro).toContain('alice');
 });
 
-test("hunt's text output names each bug, the invariant it violates, and the command to watch it", async () => {
-  const out = newFolder();
-  const hunted = await zablab(['hunt', '--mutate', 'ZOOKEEPER-2845', '--no-shrink', '--out', out, ...ALONE]);
-  const [title, ...rest] = hunted.out.split('\n');
-  const [, file = ''] = /zablab page (\S+)/.exec(rest.join('\n')) ?? [];
-  expect(hunted.out).toMatch(/^[A-Z].* \(I-[A-Z]+\)\n[^]*Cause: ZOOKEEPER-2845: /);
-  expect((await zablab(['explain', file])).out).toContain('ZOOKEEPER-2845');
-  expect((await zablab(['hunt', '--merge', out])).out).toContain(title);
-});
+test(
+  "hunt's text output names each bug, the invariant it violates, and the command to watch it",
+  longBecause('it explains its counterexample'),
+  async () => {
+    const out = newFolder();
+    const hunted = await zablab(['hunt', ...EARLY_FIND, '--out', out, ...ALONE]);
+    const [title, ...rest] = hunted.out.split('\n');
+    const [, file = ''] = /zablab page (\S+)/.exec(rest.join('\n')) ?? [];
+    expect(hunted.out).toMatch(/^[A-Z].* \(I-[A-Z]+\)\n[^]*Cause: ZOOKEEPER-2845: /);
+    expect((await zablab(['explain', file])).out).toContain('ZOOKEEPER-2845');
+    expect((await zablab(['hunt', '--merge', out])).out).toContain(title);
+  },
+);
 
 test("hunt's text output says when Ctrl-C interrupted it", async () => {
-  const { out } = await zablab(['hunt', ...ALONE], { interruptAfter: 0 });
+  const { out } = await zablab([...HUNT_SMALL, ...ALONE], { ...SMALL, interruptAfter: 0 });
   expect(out).toContain('The hunt was interrupted, so these results are partial.');
 });
 
 test('Ctrl-C stops hunt with partial results and exit code 130', async () => {
-  const { code, out } = await zablab(['hunt', '--json', ...ALONE], { interruptAfter: 2 });
+  const { code, out } = await zablab([...HUNT_SMALL, '--json', ...ALONE], { ...SMALL, interruptAfter: 2 });
   expect(code).toBe(130);
   expect(huntJson.parse(JSON.parse(out))).toMatchObject({ complete: false, runs: 48 });
 });
