@@ -9,9 +9,17 @@ const anchorOf = (heading: string): string =>
     .replace(/[^\p{L}\p{N} _-]/gu, '')
     .replaceAll(' ', '-');
 
+const anchorsByPage = new Map<string, string[]>();
+
 function hasAnchor(path: string, anchor: string): boolean {
-  const headings = readFileSync(path, 'utf8').matchAll(/^#+ (.*)$/gm);
-  return [...headings].some(([, heading = '']) => anchorOf(heading) === anchor);
+  if (!anchorsByPage.has(path)) {
+    const headings = [...readFileSync(path, 'utf8').matchAll(/^#+ (.*)$/gm)];
+    anchorsByPage.set(
+      path,
+      headings.map(([, heading = '']) => anchorOf(heading)),
+    );
+  }
+  return anchorsByPage.get(path)!.includes(anchor);
 }
 
 /** Returns links of a page to files or headings that do not exist. */

@@ -9,7 +9,7 @@ export const noPathnames: Rule = {
   name: "a URL's pathname is never a file's path",
   check: (sources) =>
     sources
-      .filter(({ path }) => !READS_ADDRESSES.test(path))
+      .filter(({ path, text }) => !READS_ADDRESSES.test(path) && text.includes('pathname'))
       .flatMap((source) =>
         nodesOf(source.program)
           .filter(({ node, parent }) => readsPathname(node, parent))

@@ -24,6 +24,8 @@ export function repositoryFiles(): string[] {
 
 export function addressesIn(path: string, text: string): Finding[] {
   if (text.includes('\0')) return []; // A binary file.
+  if (!forbidden.test(text)) return [];
+
   const lines = text.split('\n');
   return lines.flatMap((line, index) => {
     const found = forbidden.exec(line)?.[0];

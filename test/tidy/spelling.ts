@@ -42,14 +42,31 @@ export const americanSpelling: Rule = {
 };
 
 function findingsIn(source: Source): Finding[] {
-  const inComments = source.comments.map(({ value, start }) => ({ start, messages: findBritishSpellings(value, BRITISH) }));
-  const inCode = nodesOf(source.program).map(({ node, parent }) => ({ start: node.start, messages: checkNode(source, node, parent) }));
-  return [...inComments, ...inCode].flatMap(({ start, messages }) => messages.map((message) => finding(source, start, message)));
+  const found: Finding[] = [];
+  for (const { value, start } of source.comments) {
+    for (const message of findBritishSpellings(value, BRITISH)) found.push(finding(source, start, message));
+  }
+  for (const { node, parent } of nodesOf(source.program)) {
+    for (const message of checkNode(source, node, parent)) found.push(finding(source, node.start, message));
+  }
+  return found;
+}
+
+/** Most names occur many times, so each is checked only once. */
+const checkedNames = new Map<string, string[]>();
+
+function checkName(name: string): string[] {
+  let messages = checkedNames.get(name);
+  if (messages === undefined) {
+    messages = RELEASED.has(name) ? [] : findBritishSpellings(name.replaceAll(/(?<=[a-z\d])(?=[A-Z])|_/g, ' '), BRITISH);
+    checkedNames.set(name, messages);
+  }
+  return messages;
 }
 
 function checkNode({ path }: Source, node: Node, parent: Node | null): string[] {
   const name = node.type === 'Identifier' ? nameOf(node) : null;
-  if (name !== null) return RELEASED.has(name) ? [] : findBritishSpellings(name.replaceAll(/(?<=[a-z\d])(?=[A-Z])|_/g, ' '), BRITISH);
+  if (name !== null) return checkName(name);
   const text = textOf(node);
   // A single lowercase word is a key or an ID rather than prose.
   if (!/\S\s+\S|^\s*[A-Z][a-z]/.test(text) || QUOTES_OTHERS.test(path)) return [];

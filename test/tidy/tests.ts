@@ -1,18 +1,6 @@
 // Rules for tests: names are unique, and only test/support/suites.ts may skip tests.
 
-import {
-  childrenOf,
-  type Finding,
-  finding,
-  isNode,
-  lineOf,
-  memberNameOf,
-  nameOf,
-  type Node,
-  nodesOf,
-  type Rule,
-  type Source,
-} from './source.ts';
+import { type Finding, finding, isNode, lineOf, memberNameOf, nameOf, type Node, nodesOf, type Rule, type Source } from './source.ts';
 import { tierOf } from '../support/tiers.ts';
 
 const grouping = new Set(['describe', 'suite']);
@@ -28,7 +16,7 @@ export const uniqueNames: Rule = {
     const found: Finding[] = [];
     for (const source of sources.filter(isTest)) {
       const seen = new Map<string, number>();
-      for (const { name, start } of testNames(source, source.program, [])) {
+      for (const { name, start } of listTestNames(source)) {
         const other = seen.get(name);
         if (other === undefined) seen.set(name, lineOf(source, start));
         else found.push(finding(source, start, `'${name}' is the name of the test in line ${other} too`));
@@ -46,13 +34,17 @@ export const uniqueNames: Rule = {
   ],
 };
 
-/** Yields the full name of each test below this node, including the names of its groups. */
-function* testNames(source: Source, node: Node, groups: readonly string[]): Generator<{ name: string; start: number }> {
-  const called = node.type === 'CallExpression' ? rootOf(node['callee']) : null;
-  const inside = called !== null && grouping.has(called) ? [...groups, titleOf(source, node)] : groups;
-  const title = titleOf(source, node);
-  if (called !== null && testing.has(called) && title !== '') yield { name: [...groups, title].join(' > '), start: node.start };
-  for (const child of childrenOf(node)) yield* testNames(source, child, inside);
+/** Returns the full name of each test, including the names of its groups. */
+function listTestNames(source: Source): { name: string; start: number }[] {
+  const calls = nodesOf(source.program).filter(({ node }) => node.type === 'CallExpression');
+  const callsOf = (names: ReadonlySet<string>): Node[] =>
+    calls.map(({ node }) => node).filter((node) => names.has(rootOf(node['callee']) ?? '') && titleOf(source, node) !== '');
+  const groups = callsOf(grouping);
+
+  return callsOf(testing).map((test) => {
+    const around = groups.filter(({ start, end }) => start <= test.start && test.end <= end);
+    return { name: [...around, test].map((call) => titleOf(source, call)).join(' > '), start: test.start };
+  });
 }
 
 /** Returns `test` for both `test(...)` and `test.for(rows)(...)`. */
