@@ -7,6 +7,7 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { listVerbKeys } from '../../src/scenario/verb-line.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 import { zablab } from '../support/command-line.ts';
+import { everyNth, repeats } from '../support/sample.ts';
 
 const HEAD = 'clients: [alice, bob]\nscript:\n- alice: create /k v\n- ';
 
@@ -104,9 +105,9 @@ test("every line that's suggested for a word of the verbs' definitions is valid,
   const values = ['s2', 'bob', 'leader', '2s', '10%', 'true', '3', 'COMMIT', 's1 > s2', '[s1, s2]', '{ server: s3 }', 'nobody', '/k', ''];
 
   const guesses = words.map((word, i) => `${word}-somehow: ${values[i % values.length]}`);
-  const suggestions = new Set(guesses.flatMap(listSuggestions));
+  const suggestions = new Set(everyNth(guesses, 5).flatMap(listSuggestions));
 
-  expect(suggestions.size).toBeGreaterThan(VERB_NAMES.length);
+  expect(suggestions.size).toBeGreaterThan(repeats(VERB_NAMES.length, 10));
   expect([...suggestions].flatMap((line) => errorOf(line)?.message.concat(`\n${line}`) ?? [])).toEqual([]);
 });
 

@@ -14,6 +14,7 @@ import { explainLine } from '../../src/explain/line/explain-line.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { readFragment } from '../../src/scenario/share/fragment.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
+import { repeats } from '../support/sample.ts';
 
 const HEAD = 'clients: [alice]';
 const run = (...lines: string[]) => runText(HEAD, ['until: all serving', ...lines]);
@@ -67,7 +68,7 @@ test.for(FAULTS)('"%s" is in force for its time, and can be stored', (fault) => 
 test('once the timed faults of any mix have ended, exactly the others are left', () => {
   // A rule may have been used up, and `link` copies the network's current values for the keys that it omits.
   const mixable = FAULTS.filter((fault) => !/^(?:hold|lose-reply|network)/.test(fault));
-  const wrong = Array.from({ length: 40 }, (_, seed) => {
+  const wrong = Array.from({ length: repeats(40, 10) }, (_, seed) => {
     let draws = 0;
     const draw = (below: number): number => drawBelow(makeKey(String(seed)), 1, draws++, below);
     const lines = Array.from({ length: 5 }, (_, i) => {

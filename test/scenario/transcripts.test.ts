@@ -7,9 +7,13 @@ import { buildRunResult, type RunResult } from '../../src/simulation/result.ts';
 import { openRun, runToEnd, type RunOptions } from '../../src/simulation/run-scenario.ts';
 import { advanceSimulation, branchSimulation, openWithCheckpoints } from '../../src/simulation/simulation.ts';
 import { latestTranscriptLines } from '../../src/simulation/transcript.ts';
+import { sampleWhere } from '../support/sample.ts';
 import { failures, WITH_TRANSCRIPT } from './transcribed.ts';
 
-test.for(WITH_TRANSCRIPT)('%s meets its expectations with another seed', ([file, text]) => {
+/** The earlier texts never change, and are kept only for old links. */
+const RESEEDED = sampleWhere(WITH_TRANSCRIPT, ([file]) => !file.includes('/earlier/'));
+
+test.for(RESEEDED)('%s meets its expectations with another seed', ([file, text]) => {
   expect(failures(play(file, text, { seed: '2' }))).toEqual([]);
 });
 
