@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { InternalError } from '../../src/base/assert.ts';
 import { hashPlain, hashString, hashText, type Hash64, makeHash, roll, rollHash, rollText } from '../../src/base/hash.ts';
 import { mix, mixed } from '../../src/base/mix.ts';
+import { everyNth } from '../support/sample.ts';
 
 const none: ReadonlySet<string> = new Set();
 const scratch = makeHash();
@@ -206,7 +207,7 @@ describe('half a million small variations collide as random numbers do', () => {
     ['logs', (i) => [0, 4, 8, 12, 16].map((k) => ({ type: 'COMMIT', zxid: (i >> k) & 15 }))],
   ];
 
-  test.each(families)('%s', (_, make) => {
+  test.each(everyNth(families, 5))('%s', (_, make) => {
     const lo = new Uint32Array(count);
     const hi = new Uint32Array(count);
     const both = new Float64Array(count);

@@ -24,7 +24,7 @@ function changedNotes(play: (onEvent: (world: World) => void) => void): string[]
 }
 
 test.for(['varied', 'members', 'features'] as const)('no note changes after its event in the runs of %s', (strategy) => {
-  const seeds = Array.from({ length: repeats(200, 12) }, (_, i) => String(PLAIN_SEEDS + 1 + i));
+  const seeds = Array.from({ length: repeats(200, 4) }, (_, i) => String(PLAIN_SEEDS + 1 + i));
   const changed = seeds.flatMap((seed) => {
     const plan = { ...makeHuntPlan(strategy, seed), isProbed: false };
     const types = changedNotes((onEvent) => runHuntPlan(plan, BUG_FREE_DECISIONS, { onEvent, properties: [] }));
@@ -34,7 +34,7 @@ test.for(['varied', 'members', 'features'] as const)('no note changes after its 
 });
 
 test("no note changes after its event in the scenarios, which reach the bugs' code and the programs'", () => {
-  const sample = SHIPPED.filter((_, i) => i % repeats(1, 8) === 0);
+  const sample = SHIPPED.filter((_, i) => i % repeats(1, 24) === 0);
   const changed = sample.flatMap(([file, text]) => {
     const types = changedNotes((onEvent) => runToEnd(openRun(parseScenario(text, file)), ({ world }) => onEvent(world)));
     return types.map((type) => `${file}: ${type}`);

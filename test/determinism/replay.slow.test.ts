@@ -6,8 +6,10 @@ import { makeChecker, observeEvent } from '../../src/properties/checker.ts';
 import { forkEnsemble, type Ensemble } from '../../src/ensemble/ensemble.ts';
 import { runNext } from '../../src/kernel/run.ts';
 import { contentOf, hashOf, openSwarm, playSwarm } from '../support/swarm-world.ts';
+import { repeats } from '../support/sample.ts';
 
-const seeds = (first: number, last: number): number[] => Array.from({ length: last + 1 - first }, (_, i) => first + i);
+/** Returns the seeds of a range, of which CI tries the first two. */
+const seeds = (first: number, last: number): number[] => Array.from({ length: repeats(last + 1 - first, 2) }, (_, i) => first + i);
 
 /** Draws a number below `n` for the `i`-th choice that this test makes for a seed. */
 function pick(seed: number, i: number, n: number): number {

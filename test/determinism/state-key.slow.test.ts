@@ -9,12 +9,14 @@ import { stateKey } from '../support/state-key.ts';
 import type { World } from '../../src/kernel/world.ts';
 import { essenceOf, openSwarm, playSwarm, type Memo } from '../support/swarm-world.ts';
 import { choices } from '../support/choices.ts';
+import { repeats } from '../support/sample.ts';
 
-test('state keys and state contents map one to one across 10,000 states of random runs', () => {
+test('state keys and state contents map one to one across thousands of states of random runs', () => {
   const contentOfKey = new Map<string, string>();
   const keyOfContent = new Map<string, string>();
+  const seeds = repeats(20, 4);
   let states = 0;
-  for (let seed = 1; seed <= 20; seed++) {
+  for (let seed = 1; seed <= seeds; seed++) {
     const run = openSwarm(seed);
     const memo: Memo = new WeakMap();
     playSwarm(run, 300);
@@ -29,14 +31,14 @@ test('state keys and state contents map one to one across 10,000 states of rando
       keyOfContent.set(content, key);
     }
   }
-  expect(states).toBe(10_000);
+  expect(states).toBe(500 * seeds);
   // Some events change only times, such as a tick in which nothing is due. Their states have equal keys.
-  expect(contentOfKey.size).toBeGreaterThan(9000);
+  expect(contentOfKey.size).toBeGreaterThan(0.9 * states);
   expect(contentOfKey.size).toBeLessThan(states);
 });
 
 test('the key of a state does not depend on what was hashed before', () => {
-  for (let seed = 21; seed <= 30; seed++) {
+  for (let seed = 21; seed <= repeats(30, 22); seed++) {
     const requested = openSwarm(seed);
     for (let i = 0; i < 2000; i++) {
       runNext(requested.world);
@@ -47,17 +49,17 @@ test('the key of a state does not depend on what was hashed before', () => {
 });
 
 test('two events that are due now on different nodes reach the same state in either order', () => {
-  const { pairs } = comparePairs(1, 40, (a, b, now) => isLocal(a) && isLocal(b) && a.at <= now && b.at <= now);
-  expect(pairs).toBeGreaterThan(500);
+  const { pairs } = comparePairs(1, repeats(40, 8), (a, b, now) => isLocal(a) && isLocal(b) && a.at <= now && b.at <= now);
+  expect(pairs).toBeGreaterThan(repeats(500, 100));
 });
 
 test('events at different times also commute, unless the time decides a send or goes into a transaction or session ID', () => {
-  const { pairs } = comparePairs(1, 16, (a, b) => isLocal(a) && isLocal(b) && a.at !== b.at && !tellsTime(a) && !tellsTime(b));
-  expect(pairs).toBeGreaterThan(500);
+  const { pairs } = comparePairs(1, repeats(16, 4), (a, b) => isLocal(a) && isLocal(b) && a.at !== b.at && !tellsTime(a) && !tellsTime(b));
+  expect(pairs).toBeGreaterThan(repeats(500, 100));
 });
 
 test('every event that can happen next has a unique name', () => {
-  for (let seed = 1; seed <= 20; seed++) {
+  for (let seed = 1; seed <= repeats(20, 4); seed++) {
     const run = openSwarm(seed);
     for (let i = 0; i < 100; i++) {
       playSwarm(run, run.world.events + 30);

@@ -6,6 +6,7 @@ import { makeEnsemble } from '../../src/ensemble/ensemble.ts';
 import { ZOO_DEFAULTS } from '../../src/ensemble/spec.ts';
 import { runNext } from '../../src/kernel/run.ts';
 import { writeLoadSpec } from '../../src/search/strategies/write-load.ts';
+import { repeats } from '../support/sample.ts';
 
 interface Load {
   readonly servers?: number;
@@ -42,9 +43,9 @@ function count(root: unknown): HeapSize {
   return { objects: seen.size, places };
 }
 
-/** Returns the memory used by each further write, measured up to 1,000 and up to 10,000 writes. */
+/** Returns the memory used by each further write, measured up to 1,000 writes and beyond. */
 function costs(of: (writes: number) => Load): HeapSize[] {
-  const sizes = [300, 1000, 10_000];
+  const sizes = [300, 1000, repeats(10_000, 2500)];
   const heaps = sizes.map((writes) => heapAfter(of(writes)));
   return heaps.slice(1).map(({ objects, places }, i) => {
     const more = (sizes[i + 1] ?? 0) - (sizes[i] ?? 0);

@@ -18,6 +18,7 @@ import { forkWorld, type Mode, type World } from '../../src/kernel/world.ts';
 import { act, idOf, makeLab, play, type LabContext, type LabInput, type Threads } from '../support/kernel-world.ts';
 import { choices, nextChoice } from '../support/choices.ts';
 import { repeats, sampleOf } from '../support/sample.ts';
+import { longBecause } from '../support/long-test.ts';
 
 const NODES = ['A', 'B', 'C', 'D'];
 
@@ -225,18 +226,18 @@ const SEEDS = Array.from({ length: 24 }, (_, i) => i + 1);
 test.for(['fine', 'coarse'] as const)('under any faults, a connection delivers an in-order prefix of what was sent: %s [R18]', (mode) => {
   let longest = 0;
   let connections = 0;
-  for (const seed of sampleOf(SEEDS, 8)) {
+  for (const seed of sampleOf(SEEDS, 4)) {
     const { received } = narration(seed, mode, seed % 4 === 0);
     expect([...received].filter(([, numbers]) => numbers.some((n, i) => n !== i + 1))).toEqual([]);
     for (const numbers of received.values()) longest = Math.max(longest, numbers.length);
     connections += received.size;
   }
   expect(longest).toBeGreaterThan(20);
-  expect(connections).toBeGreaterThan(repeats(24, 8) * 40);
+  expect(connections).toBeGreaterThan(repeats(24, 4) * 40);
 });
 
 test("with Linux's TCP too, a connection delivers an in-order prefix, and forks don't share a sender", () => {
-  for (const seed of sampleOf(SEEDS, 4).map((each) => each + LINUX_SEEDS_ABOVE)) {
+  for (const seed of sampleOf(SEEDS, 1).map((each) => each + LINUX_SEEDS_ABOVE)) {
     const { received, hash } = narration(seed, 'fine', true, (world) => void forkWorld(world));
     expect([...received].filter(([, numbers]) => numbers.some((n, i) => n !== i + 1))).toEqual([]);
     expect(received.size).toBeGreaterThan(20);
@@ -244,8 +245,8 @@ test("with Linux's TCP too, a connection delivers an in-order prefix, and forks 
   }
 });
 
-test('the same faults produce the same run, whether guarded, unguarded, or forked', () => {
-  for (const seed of sampleOf(SEEDS.slice(0, 4), 2)) {
+test('the same faults produce the same run, whether guarded, unguarded, or forked', longBecause('the guard is slow'), () => {
+  for (const seed of sampleOf(SEEDS.slice(0, 4), 1)) {
     const one = narration(seed, 'fine', false);
     const two = narration(seed, 'fine', true);
     expect(two.hash).toBe(one.hash);
@@ -256,16 +257,20 @@ test('the same faults produce the same run, whether guarded, unguarded, or forke
   }
 });
 
-test("querying the next choices after each event doesn't change the run", () => {
-  const ask = (world: World): void => {
-    nextTime(world);
-    nextChoice(world);
-    choices(world);
-    stateKey(world);
-    forkWorld(world);
-  };
-  for (const mode of ['fine', 'coarse'] as const) {
-    for (const seed of sampleOf(SEEDS.slice(4, 8), 1))
-      expect(narration(seed, mode, false, ask).hash).toBe(narration(seed, mode, false).hash);
-  }
-});
+test(
+  "querying the next choices after each event doesn't change the run",
+  longBecause('it hashes and forks the world after every event'),
+  () => {
+    const ask = (world: World): void => {
+      nextTime(world);
+      nextChoice(world);
+      choices(world);
+      stateKey(world);
+      forkWorld(world);
+    };
+    for (const mode of ['fine', 'coarse'] as const) {
+      for (const seed of sampleOf(SEEDS.slice(4, 8), 1))
+        expect(narration(seed, mode, false, ask).hash).toBe(narration(seed, mode, false).hash);
+    }
+  },
+);

@@ -16,7 +16,7 @@ import { activeBranch } from '../../web/worker/session.ts';
 import { formatScenario, generateScenario } from '../support/generated-scenarios.ts';
 import { repeats } from '../support/sample.ts';
 
-const SEEDS = Array.from({ length: repeats(50, 10) }, (_, i) => 50 * Number(process.env['ZABLAB_SEED'] ?? 1) + i);
+const SEEDS = Array.from({ length: repeats(50, 4) }, (_, i) => 50 * Number(process.env['ZABLAB_SEED'] ?? 1) + i);
 const OUTCOMES = ['confirmed', 'failed', 'unknown', 'lost'] as const;
 
 function simulate(text: string, untilUs?: number) {

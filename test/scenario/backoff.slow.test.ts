@@ -53,7 +53,7 @@ test('generated partitions raise no false alarm', () => {
     const script = [...READY, 'workload: { clients: app, do: set /k $n, rate: 1/s, for: 60s }', ...lines, 'calm: all', 'wait: 320s'];
     expect(runText('timing: realistic\nclients: [app]', script, { seed: String(seed), traced: false }).result.violation).toBeNull();
   });
-  fc.assert(property, { numRuns: repeats(80, 8), endOnFailure: true });
+  fc.assert(property, { numRuns: repeats(80, 2), endOnFailure: true });
 });
 
 /** I-LIVE and I-STUCK allow these servers 8 s. */

@@ -30,7 +30,7 @@ const CLAIMS: readonly (readonly [words: RegExp, isShown: (shown: Shown, found: 
   [/\bsession expires\b/g, ({ notes }) => notes.some((note) => note.type === 'session-expired' || note.type === 'client-expired')],
 ];
 
-/** Returns the terms in the scenario's description that the notes of the traced run do not contain. */
+/** Returns the terms in the scenario's description that the run's notes do not contain. */
 export function claimsNotShown(run: Run, notes: readonly EventNote[]): string[] {
   const { servers, clients, spec, world } = run.ensemble;
   const shown: Shown = {

@@ -2,11 +2,12 @@
 
 import { Validator } from '@cfworker/json-schema';
 import { parse } from 'yaml';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { buildScenarioJsonSchema } from '../../src/scenario/json-schema.ts';
 import { VERB_NAMES } from '../../src/actions/catalog.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
+import { everyNth } from '../support/sample.ts';
 
 const validator = new Validator(JSON.parse(JSON.stringify(buildScenarioJsonSchema())), '7', false);
 
@@ -15,15 +16,13 @@ function isValid(text: string): boolean {
   return validator.validate(parse(text)).valid;
 }
 
-describe.for(SHIPPED)('%s', ([file, text]) => {
-  test('names the schema in its first line', () => {
-    const up = '../'.repeat(file.split('/').length - 2);
-    expect(text.split('\n', 1)[0]).toBe(`# yaml-language-server: $schema=${up}scenario.schema.json`);
-  });
+test.for(SHIPPED)('%s names the schema in its first line', ([file, text]) => {
+  const up = '../'.repeat(file.split('/').length - 2);
+  expect(text.split('\n', 1)[0]).toBe(`# yaml-language-server: $schema=${up}scenario.schema.json`);
+});
 
-  test('passes an independent schema validator', () => {
-    expect(validator.validate(parse(text)).errors).toEqual([]);
-  });
+test.for(everyNth(SHIPPED, 6))('%s passes an independent schema validator', ([, text]) => {
+  expect(validator.validate(parse(text)).errors).toEqual([]);
 });
 
 const head = 'name: x\nclients: [alice]\nscript:\n';

@@ -9,7 +9,8 @@ import { readFragment } from '../../src/scenario/share/fragment.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import { zablab } from '../support/command-line.ts';
 import { runText } from '../support/run-text.ts';
-import { everyNth, repeats } from '../support/sample.ts';
+import { repeats, sampleWhere } from '../support/sample.ts';
+import { longBecause } from '../support/long-test.ts';
 
 const CLIENTS = ['a', 'b', 'c'].map((name, i) => `{ name: ${name}, servers: s${i + 1}, curator: true }`).join(', ');
 /** As in test/real/what-if/packet-loss.yaml. */
@@ -36,9 +37,10 @@ const MEASURED: [number, string, number, number[]][] = [
   [100, '5%', 10, [3.5, 577]],
 ];
 
-test.each(everyNth(MEASURED, 3, 1))(
+test.for(sampleWhere(MEASURED, ([rate, loss]) => rate === 20 && loss === '5%'))(
   'at %i writes a second and %s loss, latencies are within a factor of three of real ones',
-  (rate, loss, seconds, real) => {
+  longBecause('a p99 needs hundreds of writes'),
+  ([rate, loss, seconds, real]) => {
     const ratios = latenciesMs('realistic', rate, loss, seconds).map((ms, i) => ms / real[i]!);
     expect(ratios.filter((ratio) => ratio < 1 / 3 || ratio > 3)).toEqual([]);
   },
@@ -107,7 +109,7 @@ test('loss together with other faults raises no false alarm', () => {
     const { result } = runText(`timing: realistic\n${SETUP}`, script, { seed: String(seed), traced: false });
     expect(result).toMatchObject({ ok: true, violation: null });
   });
-  fc.assert(property, { numRuns: repeats(100, 12), endOnFailure: true });
+  fc.assert(property, { numRuns: repeats(100, 2), endOnFailure: true });
 });
 
 test.for([
@@ -120,7 +122,7 @@ test.for([
   const writes = [1, 2, 3].map((n) => `{ a: create /k${n}, async: true }`);
   // A timeout doubles, so the one that's pending after a second of losses ends within another 1.2 s.
   const script = ['a: create /k', loss, ...writes, ...rest, 'wait: 1500ms', 'check: /k3 exists on all'];
-  for (let seed = 1; seed <= repeats(200, 20); seed++)
+  for (let seed = 1; seed <= repeats(200, 10); seed++)
     expect(runText(setup, script, { seed: String(seed), traced: false }).result.ok, `seed ${seed}`).toBe(true);
 });
 

@@ -7,6 +7,7 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
 import { repeats } from '../support/sample.ts';
+import { longBecause } from '../support/long-test.ts';
 
 const MARKS = ['&a ', '*a', '!!x ', '!t ', '<<: ', '? ', '- ', ': ', '# ', '{', '}', '[', ']', ',', '"', "'", '|\n', '>\n', '%', '@', '`'];
 const CHARACTERS = ['\t', '\r', '\r\n', '\n', '\n\n', '\u0000', '\u0007', '\u2028', '\ufeff', '\ud800', '\u{1f600}'];
@@ -83,7 +84,7 @@ describe('a shipped scenario with', () => {
         }
         check(changed);
       }),
-      { numRuns: repeats(800, 150), seed: 1 },
+      { numRuns: repeats(800, 30), seed: 1 },
     );
   });
 
@@ -93,7 +94,7 @@ describe('a shipped scenario with', () => {
       fc.property(shipped, fc.array(lineEdit, { minLength: 1, maxLength: 3 }), (text, edits) => {
         seen.add(check(edits.reduce(withLineEdit, text)));
       }),
-      { numRuns: repeats(800, 150), seed: 1 },
+      { numRuns: repeats(800, 30), seed: 1 },
     );
     expect([...seen].toSorted()).toEqual(['refused', 'run']);
   });
@@ -109,7 +110,7 @@ test('arbitrary text either runs or is rejected cleanly', () => {
         check(parts.join(''));
       },
     ),
-    { numRuns: repeats(800, 150), seed: 1 },
+    { numRuns: repeats(800, 30), seed: 1 },
   );
 });
 
@@ -140,7 +141,7 @@ test.for<[string, string]>([
   expect(() => parseScenario(text, 'x.yaml')).toThrow(`x.yaml:${place}: "mode" must be fine or coarse, but got "fien"`);
 });
 
-describe('pathological input does not hang the parser', () => {
+describe('pathological input does not hang the parser', longBecause('only a huge input shows a hang'), () => {
   const bomb = [
     'a: &a0 [x, x, x, x, x, x, x, x, x, x]',
     ...Array.from({ length: 12 }, (_, i) => `b${i}: &a${i + 1} [${`*a${i}, `.repeat(10)}]`),

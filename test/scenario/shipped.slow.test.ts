@@ -1,12 +1,11 @@
-// Runs every shipped scenario once and shares the run between all checks. They cover its transcript and its description. Its verdict must
-// be the same when traced, after moving back and forth, and in another process. `npm run generate` writes the transcripts.
+// Runs every shipped scenario once and shares the run between all checks. They cover its transcript and its description. A sample is also
+// guarded and replayed: traced, after moving back and forth, and in another process. `npm run generate` writes the transcripts.
 
 import { spawn } from 'node:child_process';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
-import { notesOf, type EventNote } from '../../src/actions/note.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { buildRunResult, type RunResult } from '../../src/simulation/result.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
@@ -14,6 +13,8 @@ import { advanceSimulation, branchSimulation, openSimulation, checkpointsOf } fr
 import { seek } from '../../src/simulation/timeline.ts';
 import { OPERATOR_STEPS } from '../real/evidence/trials.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
+import { everyNth, sampleWhere } from '../support/sample.ts';
+import { longBecause } from '../support/long-test.ts';
 import { claimsNotShown } from './claims.ts';
 import { failures, transcribe, transcriptPath, WITH_TRANSCRIPT } from './transcribed.ts';
 
@@ -27,14 +28,10 @@ const OTHER_PROCESS = `
   }
 `;
 
-/** Verdicts of the other process by file. It runs in parallel with this one. */
-let verdicts: Promise<ReadonlyMap<string, unknown>>;
+const opensFolder = (file: string): boolean => SHIPPED.find(([each]) => dirname(each) === dirname(file))?.[0] === file;
+const REPLAYED = sampleWhere(SHIPPED, ([file], i) => opensFolder(file) || i % 30 === 0);
 
-beforeAll(() => {
-  verdicts = playElsewhere(SHIPPED.map(([file]) => file));
-  verdicts.catch(() => undefined); // The last test reports a rejection.
-});
-
+/** Returns the other process's verdicts by file. */
 async function playElsewhere(files: readonly string[]): Promise<ReadonlyMap<string, unknown>> {
   const child = spawn(process.execPath, ['--input-type=module', '-e', OTHER_PROCESS, '--', ...files], {
     stdio: ['ignore', 'pipe', 'pipe'],
@@ -53,48 +50,58 @@ async function textOf(stream: AsyncIterable<unknown>): Promise<string> {
 
 const results = new Map<string, RunResult>();
 
-describe.for(SHIPPED)('%s', ([file, text]) => {
-  const scenario = parseScenario(text, file);
+const resultOf = (file: string, text: string): RunResult => results.get(file) ?? runToEnd(openRun(parseScenario(text, file)));
 
-  test('matches its golden transcript and its description, and supports seeking backward and forward', async () => {
+test.for(SHIPPED)(
+  '%s matches its golden transcript and its description',
+  longBecause('a few scenarios wait for minutes'),
+  async ([file, text]) => {
     const isTranscribed = WITH_TRANSCRIPT.some(([each]) => each === file);
-    const { run, simulation, result, transcript } = transcribe(scenario, isTranscribed);
-    results.set(file, result);
+    const isReplayed = REPLAYED.some(([each]) => each === file);
+    const played = transcribe(parseScenario(text, file), { isNarrated: isTranscribed, isReplayed });
+    results.set(file, played.result);
+
     if (isTranscribed) {
-      await expect(transcript, 'run `npm run generate -- golden`').toMatchFileSnapshot(`../../${transcriptPath(file)}`);
-      expect(failures(result)).toEqual([]);
+      await expect(played.transcript, 'run `npm run generate -- golden`').toMatchFileSnapshot(`../../${transcriptPath(file)}`);
+      expect(failures(played.result)).toEqual([]);
     }
-
-    const traced = openRun(scenario, { traced: true });
-    const notes: EventNote[] = [];
-    expect(runToEnd(traced, ({ world }) => notes.push(...notesOf(world.record)))).toEqual(result);
     // Excludes lessons, whose descriptions depend on the reader's actions, and models, whose descriptions are about an exploration.
-    if (!/\/(?:lessons|earlier|models)\//.test(file)) expect(claimsNotShown(traced, notes)).toEqual([]);
+    if (!/\/(?:lessons|earlier|models)\//.test(file)) expect(claimsNotShown(played.run, played.notes)).toEqual([]);
+    if (isReplayed) checkReplays(file, played);
+  },
+);
 
-    const id = drawBelow(makeKey(file), streamOf('seek'), 0, result.events);
-    const other = openRun(scenario);
-    const stopped = openSimulation(other);
-    advanceSimulation(stopped, { events: id });
-    expect(buildRunResult(run, { ...simulation, ...seek(checkpointsOf(simulation), id) }), `event ${id}`).toEqual(
-      buildRunResult(other, stopped),
-    );
-    const again = branchSimulation(simulation, Math.floor(result.events / 2));
-    advanceSimulation(again);
-    expect(buildRunResult(run, again), 'a branch from the middle').toEqual(result);
-  });
-});
+/** The verdict must be the same when traced, and after seeking backward and forward. */
+function checkReplays(file: string, { run, simulation, result }: ReturnType<typeof transcribe>): void {
+  expect(runToEnd(openRun(run.scenario, { traced: true }))).toEqual(result);
 
-test('every scenario has the same trace in two processes', async () => {
-  const elsewhere = await verdicts;
-  expect([...elsewhere.keys()]).toEqual(SHIPPED.map(([file]) => file));
-  for (const [file, { traceHash, events, ok }] of results) expect(elsewhere.get(file), file).toMatchObject({ file, traceHash, events, ok });
+  const id = drawBelow(makeKey(file), streamOf('seek'), 0, result.events);
+  const other = openRun(run.scenario);
+  const stopped = openSimulation(other);
+  advanceSimulation(stopped, { events: id });
+  expect(buildRunResult(run, { ...simulation, ...seek(checkpointsOf(simulation), id) }), `event ${id}`).toEqual(
+    buildRunResult(other, stopped),
+  );
+
+  const again = branchSimulation(simulation, Math.floor(result.events / 2));
+  advanceSimulation(again);
+  expect(buildRunResult(run, again), 'a branch from the middle').toEqual(result);
+}
+
+test('scenarios have the same trace in two processes', longBecause('it starts a process, whose simulator is still cold'), async () => {
+  const sample = everyNth(REPLAYED, 5, 2);
+  const elsewhere = await playElsewhere(sample.map(([file]) => file));
+
+  expect([...elsewhere.keys()]).toEqual(sample.map(([file]) => file));
+  for (const [file, text] of sample) {
+    const { traceHash, events, ok } = resultOf(file, text);
+    expect(elsewhere.get(file), file).toMatchObject({ file, traceHash, events, ok });
+  }
 });
 
 test("no shipped scenario raises a warning, unless its bug's evidence says what an operator must do", () => {
   // The earlier texts are kept unchanged for old links.
-  const all = SHIPPED.filter(([file]) => !file.includes('/earlier/')).map(
-    ([file, text]) => results.get(file) ?? runToEnd(openRun(parseScenario(text, file))),
-  );
+  const all = SHIPPED.filter(([file]) => !file.includes('/earlier/')).map(([file, text]) => resultOf(file, text));
   const raised = all.flatMap(({ mutations, warnings }) => warnings.map((warning) => ({ mutations, ...warning })));
   expect(raised).toMatchObject(Object.keys(OPERATOR_STEPS).map((id) => ({ mutations: [id], kind: 'not-modeled' })));
 });

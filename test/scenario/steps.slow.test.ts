@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { insertLineEdit, listScriptSteps, type TextEdit } from '../../src/scenario/steps.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
+import { everyNth } from '../support/sample.ts';
 
 const edited = (text: string, edit: TextEdit | null): string =>
   edit === null ? text : text.slice(0, edit.from) + edit.insert + text.slice(edit.to);
@@ -61,7 +62,7 @@ test('disabling a step changes an existing `off: false` in place', () => {
   expect(edited(text, listScriptSteps(text)[0]!.toggle)).toBe('script:\n- kill: s1\n  off: true\n');
 });
 
-describe.for(SHIPPED)('%s', ([file, text]) => {
+describe.for(everyNth(SHIPPED, 15))('%s', ([file, text]) => {
   test('toggling each step off and on leaves the file unchanged', () => {
     // A `repeat` around one line is one step, however often it runs.
     const countWritten = (source: string): number =>

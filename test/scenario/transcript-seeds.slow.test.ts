@@ -5,7 +5,7 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import { DEMONSTRATIONS, REPAIR_DEMONSTRATIONS } from '../../web/text/story.ts';
 import { failures, WITH_TRANSCRIPT } from './transcribed.ts';
-import { sampleOf } from '../support/sample.ts';
+import { everyNth, repeats, sampleOf } from '../support/sample.ts';
 
 /** The quick tier runs seed 2. */
 const SEEDS = sampleOf(['3', '4', '5', '6'], 1);
@@ -13,24 +13,28 @@ const SEEDS = sampleOf(['3', '4', '5', '6'], 1);
 /** It was replaced because it depends on the seed, and must stay as it is for old links. */
 const SEED_DEPENDENT = 'scenarios/earlier/best-log-wins.yaml';
 
+/** Its followers' progress varies most with the seed, so CI tries every seed. */
+const ELECTION = 'basics/best-log-wins';
+
 function loadBuiltIn(id: string) {
   const file = `scenarios/${id}.yaml`;
   return parseScenario(readFileSync(file, 'utf8'), file);
 }
 
-test.for([...DEMONSTRATIONS.keys(), ...REPAIR_DEMONSTRATIONS.keys()])('the demonstration %s works on twenty seeds', (id) => {
+test.for([...DEMONSTRATIONS.keys(), ...REPAIR_DEMONSTRATIONS.keys()])('the demonstration %s works on many seeds', (id) => {
   const scenario = loadBuiltIn(id);
-  const seeds = Array.from({ length: 20 }, (_, i) => String(i + 1));
+  const seeds = Array.from({ length: id === ELECTION ? 20 : repeats(20, 4) }, (_, i) => String(i + 1));
   expect(seeds.filter((seed) => !runToEnd(openRun(scenario, { seed })).ok)).toEqual([]);
 });
 
 test('an old link to the election demonstration replays as it ran', () => {
-  const id = 'basics/best-log-wins';
-  expect(runToEnd(openRun(loadBuiltIn(resolveLinkedName(id, '0.11.0')))).traceHash).toBe('87adade6d6df5d66');
-  expect(resolveLinkedName(id, '0.12.0')).toBe(id);
+  expect(runToEnd(openRun(loadBuiltIn(resolveLinkedName(ELECTION, '0.11.0')))).traceHash).toBe('87adade6d6df5d66');
+  expect(resolveLinkedName(ELECTION, '0.12.0')).toBe(ELECTION);
 });
 
-describe.for(WITH_TRANSCRIPT.filter(([file]) => file !== SEED_DEPENDENT))('%s', ([file, text]) => {
+const SEED_INDEPENDENT = WITH_TRANSCRIPT.filter(([file]) => file !== SEED_DEPENDENT);
+
+describe.for(everyNth(SEED_INDEPENDENT, 5))('%s', ([file, text]) => {
   test('meets its expectations regardless of the seed', () => {
     const scenario = parseScenario(text, file);
     const found = SEEDS.flatMap((seed) => failures(runToEnd(openRun(scenario, { seed }))).map((failure) => `seed ${seed}, ${failure}`));

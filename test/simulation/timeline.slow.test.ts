@@ -19,6 +19,7 @@ import {
 } from '../../src/simulation/simulation.ts';
 import { eventsBetween, seek, type Copyable } from '../../src/simulation/timeline.ts';
 import { contentOf, hashOf, openSwarm, playSwarm } from '../support/swarm-world.ts';
+import { repeats } from '../support/sample.ts';
 
 /** A monitor that checks the invariants and exposes its verdict. */
 interface Check extends RunMonitor, Copyable<Check> {
@@ -93,7 +94,7 @@ function draws(seed: number, count: number, limit: number): number[] {
 
 describe('seeking to an event', () => {
   test('restores the world, invariants, and state key at any event of a run with clicks', () => {
-    for (let seed = 1; seed <= 5; seed++) {
+    for (let seed = 1; seed <= repeats(5, 1); seed++) {
       const timeline = playWithClicks(seed, 4000, 700);
       const { events } = timeline.ensemble.world;
       for (const id of [0, 1, 699, 700, 701, STRETCH, STRETCH + 1, events - 1, events, ...draws(seed, 8, events)]) {
@@ -108,7 +109,7 @@ describe('seeking to an event', () => {
   });
 
   test("does not change the run or the invariants' state", () => {
-    for (let seed = 9; seed <= 14; seed++) {
+    for (let seed = 9; seed <= repeats(14, 9); seed++) {
       const timeline = playWithClicks(seed, 3000, 500);
       for (const id of draws(seed, 20, timeline.ensemble.world.events)) {
         const { ensemble } = seek(checkpointsOf(timeline), id);
@@ -136,7 +137,7 @@ describe('seeking to an event', () => {
     const [first] = timelines;
     for (const timeline of timelines) {
       expect(hashOf(timeline.ensemble.world)).toBe(hashOf(first!.ensemble.world));
-      for (const id of draws(15, 10, 3000))
+      for (const id of draws(15, repeats(10, 3), 3000))
         expect(contentOf(seek(checkpointsOf(timeline), id).ensemble.world)).toEqual(
           contentOf(seek(checkpointsOf(first!), id).ensemble.world),
         );
@@ -164,7 +165,7 @@ describe('long runs', () => {
       advanceSimulation(sparse, { events: after - sparse.ensemble.world.events });
       applyInput(sparse, action, { at });
     }
-    for (const id of [1, 2, 100, 101, ...draws(37, 30, 3000)]) {
+    for (const id of [1, 2, 100, 101, ...draws(37, repeats(30, 6), 3000)]) {
       expect(contentOf(seek(checkpointsOf(timeline), id).ensemble.world), `event ${id}`).toEqual(
         contentOf(seek(checkpointsOf(sparse), id).ensemble.world),
       );
@@ -216,7 +217,7 @@ describe('the stored trace', () => {
 
 describe('branches', () => {
   test('a branch shares earlier events and diverges without changing the original', () => {
-    for (let seed = 16; seed <= 19; seed++) {
+    for (let seed = 16; seed <= repeats(19, 16); seed++) {
       const timeline = playWithClicks(seed, 3000, 500);
       const { events } = timeline.ensemble.world;
       const before = contentOf(timeline.ensemble.world);
@@ -262,7 +263,7 @@ describe('branches', () => {
 
 describe('the input log', () => {
   test('replaying the inputs on the same specification reproduces the run', () => {
-    for (let seed = 22; seed <= 26; seed++) {
+    for (let seed = 22; seed <= repeats(26, 23); seed++) {
       const timeline = playWithClicks(seed, 2500, 600);
       const again = openSwarm(seed);
       for (const { after, at, action } of checkpointsOf(timeline).actions) {
@@ -281,7 +282,7 @@ describe('the input log', () => {
   });
 
   test('peeking at the next event does not change the run', () => {
-    for (let seed = 1; seed <= 6; seed++) {
+    for (let seed = 1; seed <= repeats(6, 1); seed++) {
       const run = openSwarm(seed, { mode: 'coarse' });
       for (let point = 0; point < 40; point++) {
         playSwarm(run, run.world.events + 37);

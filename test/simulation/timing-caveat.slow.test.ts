@@ -4,6 +4,8 @@ import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { zablab } from '../support/command-line.ts';
 import { runText } from '../support/run-text.ts';
+import { inFullRun, sampleOf } from '../support/sample.ts';
+import { longBecause } from '../support/long-test.ts';
 
 const CLIENT = 'clients: [{ name: app, servers: s1 }]';
 const isolateLeader = (lasts: string) => ['until: app is connected', `{ isolate: leader, for: ${lasts} }`, 'wait: 30s'];
@@ -49,7 +51,7 @@ test.each([
 
 test('every partition that changes the leader only under realistic timing gets the line', () => {
   const outcomes = ['5s', '6s', '7s', '8s', '9s'].flatMap((lasts) =>
-    ['1', '2', '3'].map((seed) => {
+    sampleOf(['1', '2', '3'], 1).map((seed) => {
       const run = (timing: string) => runText(`${CLIENT}\ntiming: ${timing}`, isolateLeader(lasts), { seed, traced: false }).result;
       const [simple, realistic] = [run('simple'), run('realistic')];
       return { differs: simple.servers[0]?.epoch !== realistic.servers[0]?.epoch, isTold: simple.timingCaveat !== null };
@@ -79,13 +81,17 @@ test('the terminal prints the line under the verdict, and JSON has it', async ()
   expect(JSON.parse((await zablab(['run', '-', '--json'], { stdin })).out).timingCaveat).toContain('timing: realistic');
 });
 
-test('an experiment prints the line once under its answer, unless it compares the timings', () => {
-  const text = `name: Lossy\nseeds: 1..2\n${CLIENT}\nscript: [${[LOSS, ...TRAFFIC].join(', ')}]`;
-  // Its workers need the built command.
-  const print = (input: string, flag: string): string =>
-    spawnSync(process.execPath, ['src/cli/zablab.mjs', 'run', '-', flag], { input, encoding: 'utf8' }).stdout;
+test(
+  'an experiment prints the line once under its answer, unless it compares the timings',
+  longBecause('it starts the command, and the command starts workers'),
+  () => {
+    const text = `name: Lossy\nseeds: 1..2\n${CLIENT}\nscript: [${[LOSS, ...TRAFFIC].join(', ')}]`;
+    // Its workers need the built command.
+    const print = (input: string, flag: string): string =>
+      spawnSync(process.execPath, ['src/cli/zablab.mjs', 'run', '-', flag], { input, encoding: 'utf8' }).stdout;
 
-  expect(print(text, '--quiet').match(/^Simple timing leaves out/gm)).toHaveLength(1);
-  expect(JSON.parse(print(text, '--json')).runs[1].timingCaveat).toContain('latencies under loss');
-  expect(print(`${text}\nvary: { how: [simple, realistic] }\ntiming: $how`, '--quiet')).toMatch(/^Lossy\n.*\n$/);
-});
+    expect(print(text, '--quiet').match(/^Simple timing leaves out/gm)).toHaveLength(1);
+    inFullRun(() => expect(JSON.parse(print(text, '--json')).runs[1].timingCaveat).toContain('latencies under loss'));
+    expect(print(`${text}\nvary: { how: [simple, realistic] }\ntiming: $how`, '--quiet')).toMatch(/^Lossy\n.*\n$/);
+  },
+);

@@ -15,6 +15,7 @@ import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import type { ScenarioSimulation } from '../../src/simulation/scenario-checker.ts';
 import { advanceSimulation, openSimulation } from '../../src/simulation/simulation.ts';
 import { makeStopConditionChecker, parseStopCondition } from '../../src/simulation/stop-condition.ts';
+import { everyNth } from '../support/sample.ts';
 
 /** After one failover, s2 leads. Each wait begins with two writes under way, shortly before a second failover. */
 const scenarioWith = (last: string): string => `
@@ -107,7 +108,7 @@ async function stopOfLibrary(sim: Pick<Simulation, 'advance' | 'until' | 'now'>,
 
 test('there is a sample of every form', () => expect(CONDITIONS).toHaveLength(CONDITION_FORMS.length));
 
-test.for(CONDITIONS)('every wait for "%s" ends at the same time', async (condition) => {
+test.for(everyNth(CONDITIONS, 3, 1))('every wait for "%s" ends at the same time', async (condition) => {
   const scenario = scenarioWith(JSON.stringify({ until: condition, within: `${WITHIN_US}us` }));
   const script = stopOfScript(scenario);
   const lesson = stopOfWatcher(scenario, (sim) => () => allConditionsHold(runContextOf(sim), parseConditions(condition)));
