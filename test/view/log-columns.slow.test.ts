@@ -12,6 +12,7 @@ import { frameAt } from '../../web/worker/frame.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { liveMoments, openLive, playTo } from '../web/live-run.ts';
 import { NOTHING } from '../web/moment.ts';
+import { sampleOf } from '../support/sample.ts';
 import { PARTITIONED, sessionOf } from './partitioned.ts';
 
 const LAPTOP: LogsRequest = { width: 296, limit: 60, cuts: [], pinned: [] };
@@ -44,7 +45,7 @@ function* findErrors(session: Session): Generator<string> {
   if (columns.reduce((sum, { width }) => sum + width, 0) > LAPTOP.width) yield `too wide: ${labelsOf({ columns })}`;
 }
 
-test.for([1, 2, 3, 4, 5, 6])('the columns fit a laptop and match the disks (seed %i)', (seed) => {
+test.for(sampleOf([1, 2, 3, 4, 5, 6], 2))('the columns fit a laptop and match the disks (seed %i)', (seed) => {
   const errors: string[] = [];
   for (const session of liveMoments(seed)) errors.push(...findErrors(session));
   expect([...new Set(errors)]).toEqual([]);

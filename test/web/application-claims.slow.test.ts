@@ -20,6 +20,8 @@ import { performClick } from '../../web/worker/perform-action.ts';
 import { chooseBranch } from '../../web/worker/branches.ts';
 import { compareWith } from '../../web/worker/compare.ts';
 import { writeTest } from '../../web/worker/saved-run/saved-test.ts';
+import { everyNth, sampleWhere } from '../support/sample.ts';
+import { longBecause } from '../support/long-test.ts';
 import { askWhy } from './why.ts';
 import { clientMenu } from '../../web/panes/ensemble/menus.ts';
 import { flatten } from './menu-faults.ts';
@@ -95,30 +97,37 @@ function checkClaims(session: Session): void {
   ).toContain(handover.path);
 }
 
-describe.for(APPS)('%s', (name) => {
-  test('each thing to try has true captions and a true card', async () => {
-    const outlines = runInfo(play(appText(name))).tries.map(({ text, lines }) => {
-      const session = play(appText(name), 8, ...lines.map(({ verb, value }) => ({ [verb]: value })), 26);
-      const [card, state] = [resultText(session), statusCaptions(frameAt(session, NOTHING))[0].text];
-      const { run, simulation } = activeBranch(session);
-      expect(listWarnings(run, simulation, true).filter(({ kind }) => kind === 'no-samples')).toEqual([]);
-      checkClaims(session);
-      return [text, ...holds(session, 8), `Card: ${card}`, `Then: ${state}`].join('\n  ');
-    });
-    await expect(`${outlines.join('\n')}\n`).toMatchFileSnapshot(`application-captions/${name}.txt`);
-  });
+// In CI, application-story.slow.test.ts tries other applications.
+describe.for(sampleWhere(APPS, (name) => name === 'master-failover' || name === 'shard-assignment'))('%s', (name) => {
+  test(
+    'each thing to try has true captions and a true card',
+    longBecause('it plays the application once for each of its buttons'),
+    async () => {
+      const outlines = runInfo(play(appText(name))).tries.map(({ text, lines }) => {
+        const session = play(appText(name), 8, ...lines.map(({ verb, value }) => ({ [verb]: value })), 26);
+        const [card, state] = [resultText(session), statusCaptions(frameAt(session, NOTHING))[0].text];
+        const { run, simulation } = activeBranch(session);
+        expect(listWarnings(run, simulation, true).filter(({ kind }) => kind === 'no-samples')).toEqual([]);
+        checkClaims(session);
+        return [text, ...holds(session, 8), `Card: ${card}`, `Then: ${state}`].join('\n  ');
+      });
+      await expect(`${outlines.join('\n')}\n`).toMatchFileSnapshot(`application-captions/${name}.txt`);
+    },
+  );
+});
 
-  test.for([1, 3])('the card is true of random faults (seed %i)', (seed) => {
-    const pick = (options: readonly string[], n: number): string =>
-      options[drawBelow(makeKey(`${name} ${seed}`), streamOf('faults'), n, options.length)]!;
-    const clients = cardsOf(play(appText(name))).flatMap(({ names }) => names);
-    const first = { [pick(['kill', 'pause', 'cut-off', 'expire'], 0)]: pick(clients, 1) };
-    const second = { [pick(['kill', 'pause'], 2)]: pick(['leader', ...clients.filter((each) => each !== pick(clients, 1))], 3) };
-    const session = play(appText(name), 8, first, 9, second, 10, ...(seed % 3 === 0 ? [{ calm: 'all' }] : []), 27);
+const RANDOM_RUNS = APPS.flatMap((name) => [1, 3].map((seed) => [name, seed] as const));
 
-    expect(resultText(session)).not.toMatch(/undefined|null|NaN/);
-    checkClaims(session);
-  });
+test.for(everyNth(RANDOM_RUNS, 5, 1))('the card of %s is true of random faults (seed %i)', ([name, seed]) => {
+  const pick = (options: readonly string[], n: number): string =>
+    options[drawBelow(makeKey(`${name} ${seed}`), streamOf('faults'), n, options.length)]!;
+  const clients = cardsOf(play(appText(name))).flatMap(({ names }) => names);
+  const first = { [pick(['kill', 'pause', 'cut-off', 'expire'], 0)]: pick(clients, 1) };
+  const second = { [pick(['kill', 'pause'], 2)]: pick(['leader', ...clients.filter((each) => each !== pick(clients, 1))], 3) };
+  const session = play(appText(name), 8, first, 9, second, 10, ...(seed % 3 === 0 ? [{ calm: 'all' }] : []), 27);
+
+  expect(resultText(session)).not.toMatch(/undefined|null|NaN/);
+  checkClaims(session);
 });
 
 test('a paused master’s session drains, and it is fenced out when it resumes', () => {
@@ -272,14 +281,16 @@ describe('recipes', () => {
   });
 });
 
-test.for([
+const MISTAKES = [
   ['master-failover', 'Freeze', null],
   ['configuration', 'Delay', null],
   ['new', 'Delay', null],
   ['service-registry', 'Restart', /“caller reports providers 3” (?:hasn’t held since|stopped holding at) 1\d/],
   ['shard-assignment', 'and a worker', /Failures in reads began at .*, and (?:haven’t stopped|continued)/],
   ['lock', 'Lose', /No process (?:has )?completed any turns (?:since|after)/],
-] as const)('%s has a button that shows its mistake, but only without its safeguard', ([name, label, sentence]) => {
+] as const;
+
+test.for(everyNth(MISTAKES, 2, 1))('%s has a button that shows its mistake, but only without its safeguard', ([name, label, sentence]) => {
   const text = name === 'new' ? NEW_APPLICATION_SOURCE : appText(name);
   const { lines } = runInfo(play(text)).tries.find((each) => each.text.includes(label))!;
   const press = (scenario: string) => play(scenario, 5, ...lines.map(({ verb, value }) => ({ [verb]: value })), 32);

@@ -1,6 +1,6 @@
 // Under generated faults, every sign in an application's picture is compared with the world, and every countdown with what happens later.
 
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { peek } from '../../src/base/parts.ts';
 import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
 import { findWorkingQuorum } from '../../src/ensemble/health.ts';
@@ -13,10 +13,12 @@ import { listRepairs } from '../../web/panes/ensemble/application/repairs.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { activeBranch, goTo, type Session } from '../../web/worker/session.ts';
 import { scenarioWith } from '../programs/run-program.ts';
+import { repeats, sampleWhere } from '../support/sample.ts';
+import { longBecause } from '../support/long-test.ts';
 import { NOTHING } from './moment.ts';
 import { APPS, appText, CROWD, ownershipsOf, pictureOf, play, playOn } from './play-application.ts';
 
-const SEEDS = Array.from({ length: process.env['ZABLAB_ALL_SEEDS'] === undefined ? 1 : 14 }, (_, i) => i);
+const SEEDS = Array.from({ length: repeats(14, 1) }, (_, i) => i);
 
 const silencers = (name: string): object[][] => [
   [{ kill: name }],
@@ -110,12 +112,20 @@ const CHURN = scenarioWith(
   { clients: [{ name: 'w', count: 3, run: 'w', timeout: '4s' }] },
 );
 
-describe.for([...APPS, 'crowd', 'churn'])('%s', (name) => {
-  const text = { crowd: CROWD, churn: CHURN }[name] ?? appText(name);
+const textOf = (name: string): string => ({ crowd: CROWD, churn: CHURN })[name] ?? appText(name);
 
-  test.for(SEEDS)('rows and lines match the world, seats stay, and the repairs settle the picture (seed %i)', (seed) => {
+/** Pairs each application with each seed. CI tries only the `sampled` applications. */
+function listRuns(...sampled: string[]): (readonly [name: string, seed: number])[] {
+  const names = sampleWhere([...APPS, 'crowd', 'churn'], (name) => sampled.includes(name));
+  return names.flatMap((name) => SEEDS.map((seed) => [name, seed] as const));
+}
+
+test.for(listRuns('master-failover', 'churn'))(
+  'in %s, rows and lines match the world, seats stay, and the repairs settle the picture (seed %i)',
+  longBecause('it compares the picture with the world at dozens of moments'),
+  ([name, seed]) => {
     const { below, pick } = makeDraws(`${name} ${seed}`);
-    const session = play(text, 3 + below(3000) / 1000);
+    const session = play(textOf(name), 3 + below(3000) / 1000);
     const sessions = new Map<string, number>();
     const seatsOf = ({ cards }: ApplicationStage) => cards.map(({ key, isNear }) => [key, isNear]);
     const before = pictureOf(session);
@@ -143,11 +153,14 @@ describe.for([...APPS, 'crowd', 'churn'])('%s', (name) => {
     const troubled = after.ties.filter((tie) => ('session' in tie && tie.session !== 'live') || ('state' in tie && tie.state !== 'live'));
     expect([after.service, countdownsOf(after), troubled]).toEqual(['working', [], []]);
     expect(after.znodes.filter((row) => row?.kind === 'deleted' && !['lock', 'churn'].includes(name))).toEqual([]);
-  });
+  },
+);
 
-  test.for(SEEDS)('from the fault on, a countdown names the time at which the session expires (seed %i)', (seed) => {
+test.for(listRuns('service-registry', 'lock'))(
+  'in %s, a countdown names the time at which the session expires, from the fault on (seed %i)',
+  ([name, seed]) => {
     const { below, pick } = makeDraws(`countdown ${name} ${seed}`);
-    const session = play(text, 3 + below(4000) / 1000);
+    const session = play(textOf(name), 3 + below(4000) / 1000);
     const victim = pick(nearNames(pictureOf(session)));
     const faults = silencers(victim).filter((lines) => ownershipsOf(session, victim).length > 0 || !lines.some((line) => 'start' in line));
     playOn(session, ...pick(faults));
@@ -161,8 +174,8 @@ describe.for([...APPS, 'crowd', 'churn'])('%s', (name) => {
     }
     const expiries = notesOfRun(playOn(session, 19)).filter(({ note }) => note.type === 'session-expired');
     expect([...deadlines].map((at) => Math.round(at! / 1000))).toEqual(expiries.map(({ at }) => Math.round(at / 1000)));
-  });
-});
+  },
+);
 
 test('a deadline holds at every event while the last heartbeat travels to the leader', () => {
   const session = play(appText('master-failover'), 2.254, { kill: 'master1' });

@@ -16,6 +16,8 @@ import { frameAt, runInfo } from '../../web/worker/frame.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, eventCount, forkBranchAt, type Session } from '../../web/worker/session.ts';
 import { scenarioWith } from '../programs/run-program.ts';
+import { everyNth, sampleWhere } from '../support/sample.ts';
+import { longBecause } from '../support/long-test.ts';
 import { APPS, appText, play } from './play-application.ts';
 import { readStory } from './application-story.ts';
 import { NOTHING } from './moment.ts';
@@ -23,7 +25,8 @@ import { listFalseClaims } from './process-claims.ts';
 
 const WORK_QUEUE = readScenarioWithPrograms('docs/labs/05-fix-a-work-queue/public-1-a-worker-dies.yaml');
 
-describe.for(APPS)('%s', (name) => {
+// In CI, application-claims.slow.test.ts tries other applications.
+describe.for(sampleWhere(APPS, (name) => name === 'service-registry' || name === 'lock'))('%s', (name) => {
   test('Story tells the start, one routine round, and each thing to try', async () => {
     const calm = play(appText(name), 12);
     const stories = runInfo(calm).tries.map(({ text, lines }) => {
@@ -35,33 +38,37 @@ describe.for(APPS)('%s', (name) => {
   });
 });
 
-test('Story tells lab 5’s work queue', async () => {
+test('Story tells lab 5’s work queue', longBecause('the queue’s programs are busy for 12 simulated seconds'), async () => {
   await expect(`${readStory(play(WORK_QUEUE, 12)).join('\n')}\n`).toMatchFileSnapshot('application-stories/work-queue.txt');
 });
 
-test.for([...APPS, 'work-queue'])('every sentence about %s is true under random faults, and a branch tells the same', (name) => {
-  const text = name === 'work-queue' ? WORK_QUEUE : appText(name);
-  const clients = runInfo(play(text)).nodes.flatMap((node) => (node.kind === 'client' && node.name !== 'setup' ? node.name : []));
-  const plan = [2, 4, 6, 12, 14].flatMap((second) => {
-    const pick = <T>(options: readonly T[]): T => options[drawBelow(makeKey(name), streamOf(`${options.length}`), second, options.length)]!;
-    const client = pick(clients);
-    const faults = [
-      ...['kill', 'pause', 'cut-off', 'expire', 'disconnect', 'lose-reply', 'lose-request'].map((verb) => ({ [verb]: client })),
-      { restart: 's3' },
-      { delay: { from: client, op: 'write', by: '1s' } },
-    ];
-    return [second, ...(second === 12 ? [{ calm: 'all' }] : [pick(faults)])];
-  });
-  const session = play(text, ...plan, 22);
-  expect(listFalseClaims(session)).toEqual([]);
+test.for(everyNth([...APPS, 'work-queue'], 3, 2))(
+  'every sentence about %s is true under random faults, and a branch tells the same',
+  (name) => {
+    const text = name === 'work-queue' ? WORK_QUEUE : appText(name);
+    const clients = runInfo(play(text)).nodes.flatMap((node) => (node.kind === 'client' && node.name !== 'setup' ? node.name : []));
+    const plan = [2, 4, 6, 12, 14].flatMap((second) => {
+      const pick = <T>(options: readonly T[]): T =>
+        options[drawBelow(makeKey(name), streamOf(`${options.length}`), second, options.length)]!;
+      const client = pick(clients);
+      const faults = [
+        ...['kill', 'pause', 'cut-off', 'expire', 'disconnect', 'lose-reply', 'lose-request'].map((verb) => ({ [verb]: client })),
+        { restart: 's3' },
+        { delay: { from: client, op: 'write', by: '1s' } },
+      ];
+      return [second, ...(second === 12 ? [{ calm: 'all' }] : [pick(faults)])];
+    });
+    const session = play(text, ...plan, 22);
+    expect(listFalseClaims(session)).toEqual([]);
 
-  const branch = activeBranch(session);
-  const { steps } = branch.eventLog.live;
-  const from = steps.findLast(({ facts }) => facts.kind === 'fault')!.event + 50;
-  const fork = forkBranchAt(branch, from);
-  advanceSimulation(fork.simulation, { events: eventCount(session) - from, until: Infinity });
-  expect(fork.eventLog.live.steps).toEqual(steps);
-});
+    const branch = activeBranch(session);
+    const { steps } = branch.eventLog.live;
+    const from = steps.findLast(({ facts }) => facts.kind === 'fault')!.event + 50;
+    const fork = forkBranchAt(branch, from);
+    advanceSimulation(fork.simulation, { events: eventCount(session) - from, until: Infinity });
+    expect(fork.eventLog.live.steps).toEqual(steps);
+  },
+);
 
 test.for(['lock', 'configuration'])('the rows and counts of %s add up to its writes', (name) => {
   const session = play(appText(name), 4, { kill: 'worker1' }, 16);

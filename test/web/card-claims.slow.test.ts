@@ -12,7 +12,8 @@ import { frameAt } from '../../web/worker/frame.ts';
 import { forkBranchAt, activeBranch, cursorEvent, extendBranch, type Session } from '../../web/worker/session.ts';
 import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
-import { repeats } from '../support/sample.ts';
+import { repeats, sampleWhere } from '../support/sample.ts';
+import { longBecause } from '../support/long-test.ts';
 import { NOTHING, scenarioText } from './moment.ts';
 
 interface Claim {
@@ -146,8 +147,8 @@ function listClaims(session: Session, atStep: readonly (typeof cardClaims)[]): (
 }
 
 const SEEDS = Array.from({ length: repeats(30, 3) }, (_, i) => i);
-const claimsOfRuns = (bugs: readonly string[]): Claim[] =>
-  SEEDS.flatMap((seed) => listClaims(generateRun(seed, bugs), [cardClaims, rejoinClaims]).map((claim) => ({ ...claim, seed, bugs })));
+const claimsOfRuns = (bugs: readonly string[], seeds = SEEDS): Claim[] =>
+  seeds.flatMap((seed) => listClaims(generateRun(seed, bugs), [cardClaims, rejoinClaims]).map((claim) => ({ ...claim, seed, bugs })));
 const wordsOf = (claims: readonly Claim[]): string[] => [...new Set(claims.map(({ says }) => says))].toSorted();
 
 test('without bugs, every rejoining ends repaired, on disk, and in sync', () => {
@@ -162,8 +163,14 @@ test('a stopped server’s card shows what it would load, even if that’s uncom
   expect(wordsOf(claims)).toEqual(expect.arrayContaining(['first', 'stray']));
 });
 
-test('with bugs, the picture claims only what’s true', () => {
-  const claims = BUGS.flatMap((bug) => claimsOfRuns([bug]));
+test('with bugs, the picture claims only what’s true', longBecause('it plays a run for each of seven bugs'), () => {
+  // With seed 2, both the old leader and the others have written something.
+  const claims = BUGS.flatMap((bug) =>
+    claimsOfRuns(
+      [bug],
+      sampleWhere(SEEDS, (seed) => seed === 2),
+    ),
+  );
   expect(claims.filter(({ isTrue }) => !isTrue)).toEqual([]);
   expect(wordsOf(claims)).toEqual(
     expect.arrayContaining(['uncommitted', 'out of sync', 'sent before the fsync', 'but my data still differs']),

@@ -10,6 +10,7 @@ import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { writeTest } from '../../web/worker/saved-run/saved-test.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, extendBranch, type Session } from '../../web/worker/session.ts';
+import { everyNth } from '../support/sample.ts';
 import { NOTHING, scenarioText } from './moment.ts';
 
 const stepsOf = (session: Session): Step[] => activeBranch(session).eventLog.live.steps.filter((step) => isShown(step, true));
@@ -74,7 +75,7 @@ test('a caption says what the discarded transactions were', () => {
   expect(syncCaptions(splitAndHeal(7, ['s1', 's2', 's7', 'alice', 'bob'])).join()).toMatch(/what (alice and bob|bob and alice) wrote/);
 });
 
-test.for([1, 2, 3, 4, 5, 6])('the picture agrees with every caption of a partition, with seed %i', (seed) => {
+test.for(everyNth([1, 2, 3, 4, 5, 6], 5))('the picture agrees with every caption of a partition, with seed %i', (seed) => {
   const servers = [3, 5, 7][seed % 3]!;
   const session = splitAndHeal(
     servers,

@@ -7,6 +7,7 @@ import { findCurrentLeader } from '../../src/view/stage/leader.ts';
 import { hasSession } from '../../src/zookeeper/server/session-table.ts';
 import { allCauses, mainCauses } from '../../web/worker/causes.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
+import { repeats } from '../support/sample.ts';
 import { playFaults, randomFaults } from './random-faults.ts';
 
 const entriesOf = (session: Session): readonly EventLogEntry[] => activeBranch(session).eventLog.entries;
@@ -21,7 +22,7 @@ function timeoutKind(note: EventNote): string {
 test('in random runs, every timeout names faults without which it does not happen', () => {
   const problems: string[] = [];
   let checked = 0;
-  for (let seed = 48; seed <= 55; seed++) {
+  for (let seed = 48; seed <= repeats(55, 49); seed++) {
     const line = '{"workload":{"clients":["alice","bob"],"do":"create -s /n","rate":"1/s"}}';
     const plan = { ...randomFaults(seed), ...(seed % 2 === 0 && { harmless: { at: 1_500_000, line } }) };
     const session = playFaults(plan);
@@ -40,7 +41,7 @@ test('in random runs, every timeout names faults without which it does not happe
     }
   }
   expect(problems).toEqual([]);
-  expect(checked).toBeGreaterThan(20);
+  expect(checked).toBeGreaterThan(repeats(20, 3));
 });
 
 const ISOLATION = {
@@ -66,7 +67,7 @@ test('everything that follows from isolating the leader is traced to the partiti
 test('in random runs, a session is shown as lost exactly if the last leader no longer has it', () => {
   const problems: string[] = [];
   let uncommitted = 0;
-  for (let seed = 1; seed <= 6; seed++) {
+  for (let seed = 1; seed <= repeats(6, 2); seed++) {
     const plan = seed === 1 ? ISOLATION : randomFaults(seed);
     const session = playFaults({ ...plan, faults: [...plan.faults, { at: 25_000_000, line: '{"calm":"all"}' }] }, 29_000_000);
     const { simulation, eventLog } = activeBranch(session);

@@ -10,6 +10,7 @@ import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { restoreSession } from '../../web/worker/restore-branches.ts';
+import { sampleOf } from '../support/sample.ts';
 import { NOTHING, scenarioText, sessionAt } from './moment.ts';
 import { playFaults, randomFaults } from './random-faults.ts';
 import { openLive, playTo } from './live-run.ts';
@@ -173,7 +174,7 @@ test("deleting a branch moves its children to its parent and keeps names, and th
   expect(frameAt(session, NOTHING).cursor.event).toBe(450);
 });
 
-test.each([1, 2, 3])('two branches are compared at the same time and with the same later actions (seed %i)', (seed) => {
+test.each(sampleOf([1, 2, 3], 1))('two branches are compared at the same time and with the same later actions (seed %i)', (seed) => {
   const plan = randomFaults(seed);
   const session = playFaults(plan);
   const kill = { at: 1_700_000, line: '{"kill":"s1"}' };

@@ -19,7 +19,7 @@ import { openSession } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, cursorEvent, type Session } from '../../web/worker/session.ts';
 import { currentWarnings } from '../../web/worker/warnings.ts';
-import { repeats } from '../support/sample.ts';
+import { everyNth, repeats } from '../support/sample.ts';
 import { click, flatten, type MenuFault } from './menu-faults.ts';
 import { NOTHING, scenarioText } from './moment.ts';
 import { verdictOf } from './verdict.ts';
@@ -88,7 +88,7 @@ test('the built-in scenarios with the form of a demonstration are those that Sto
 });
 
 test.for(OFFERED)('no action at any step spoils %s', (id) => {
-  const blemishes = SEEDS.flatMap((seed) => {
+  const blemishes = everyNth(SEEDS, 4, OFFERED.indexOf(id)).flatMap((seed) => {
     let draws = 0;
     const below = (n: number): number => drawBelow(makeKey(`${id} ${seed}`), streamOf('faults'), draws++, n);
     const pick = <T>(items: readonly T[]): T => items[below(items.length)]!;

@@ -6,6 +6,7 @@ import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { searchEvents } from '../../web/worker/search-events.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, extendBranch, type Session } from '../../web/worker/session.ts';
+import { sampleOf } from '../support/sample.ts';
 import { ALL, NOTHING, sessionAt } from './moment.ts';
 import { playFaults, randomFaults } from './random-faults.ts';
 
@@ -50,7 +51,7 @@ test("background writes count up in one row, and the user's own write starts a n
   expect(sentences(session).at(-4)).toBe('1 write confirmed (2 in all)');
 });
 
-test.each([1, 2, 3])('the rows account for every key event and every background write (seed %i)', (seed) => {
+test.each(sampleOf([1, 2, 3], 1))('the rows account for every key event and every background write (seed %i)', (seed) => {
   const plan = randomFaults(seed);
   const line = '{"workload":{"clients":["alice","bob"],"do":"create -s /n","rate":"2/s"}}';
   const faults = [...plan.faults, { at: 19_000_000, line: '{"kill":"bob"}' }];
@@ -105,7 +106,7 @@ test.each([
   expect(columns).toHaveLength(singles + 1);
 });
 
-test.each([1, 2, 3])('searching for an outcome lists as many writes as the scoreboard counts (seed %i)', (seed) => {
+test.each(sampleOf([1, 2, 3], 1))('searching for an outcome lists as many writes as the scoreboard counts (seed %i)', (seed) => {
   const plan = randomFaults(seed);
   const line = '{"workload":{"clients":["alice","bob"],"do":"create -s /n","rate":"2/s"}}';
   const faults = [{ at: 1_800_000, line: '{"isolate":"leader"}' }, ...plan.faults, { at: 19_000_000, line: '{"kill":"bob"}' }];

@@ -19,7 +19,8 @@ import { findMisspelledFields } from '../../web/worker/jobs/misspelled-fields.ts
 import { loadSandboxIfNeeded } from '../../web/worker/load-sandbox.ts';
 import { readBuiltInScenario } from '../../src/cli/io/scenario-input.ts';
 import { zablab } from '../support/command-line.ts';
-import { repeats } from '../support/sample.ts';
+import { everyNth, inFullRun, IS_FULL_RUN, repeats } from '../support/sample.ts';
+import { longBecause } from '../support/long-test.ts';
 
 async function settingsFor(source: string, servers: number | null = null): Promise<HuntSettings> {
   const { notes, change } = await checkChange({ source, servers });
@@ -28,24 +29,29 @@ async function settingsFor(source: string, servers: number | null = null): Promi
   return { preset: 'fixed', mutations: [change!.mutation], without: [], strategy: 'full', properties: [], ensemble: change!.ensemble };
 }
 
+/** What the last idea's counterexample is minimized to. */
+const TWO_ACKS_RUN = readFileSync('test/web/two-acks-commit.yaml', 'utf8');
+
 const HOST = { now: () => 0, supervise: <T>(run: () => T): T => run() };
 
-function firstFind(settings: HuntSettings): HuntCounterexample {
-  const hunt = makeHunt({ settings, first: 1, last: 100, shard: { index: 1, of: 1 }, goesOn: false, inSeedOrder: true });
+/** CI starts at `knownSeed`, which is where a hunt from seed 1 finds the change. */
+function firstFind(settings: HuntSettings, knownSeed = 1): HuntCounterexample {
+  const first = repeats(1, knownSeed);
+  const hunt = makeHunt({ settings, first, last: 100, shard: { index: 1, of: 1 }, goesOn: false, inSeedOrder: true });
   for (let task = nextChunkTask(hunt); task !== null; task = nextChunkTask(hunt)) addChunkReport(hunt, runChunk(task, HOST), task, 0);
   return hunt.found[0]!;
 }
 
 /** Stops after `most` runs, as Stop does. */
-function refine(settings: HuntSettings, most = Infinity, minimizes = false): HuntCounterexample {
-  const { refinement, steps } = startRefinement(firstFind(settings), settings, { minimizes });
+function refine(settings: HuntSettings, { most = Infinity, minimizes = false, knownSeed = 1 } = {}): HuntCounterexample {
+  const { refinement, steps } = startRefinement(firstFind(settings, knownSeed), settings, { minimizes });
   for (let runs = 0; runs <= most && steps.next().done !== true;) runs++;
   return refinement.result();
 }
 
 test("ZooKeeper's version of every rule loads without a warning, and violates nothing", async () => {
   const settings = await settingsFor(EDITABLE_RULES.map(({ code }) => code).join('\n'));
-  expect([...runSeedRange(settings, 1, repeats(300, 12))].flatMap(({ find }) => find ?? [])).toEqual([]);
+  expect([...runSeedRange(settings, 1, repeats(300, 4))].flatMap(({ find }) => find ?? [])).toEqual([]);
 });
 
 test("a harmless change's card gets the decision, both answers, and the first consequence", async () => {
@@ -66,31 +72,46 @@ test("apart from planSync's simpler form, those versions keep the trace", async 
   expect(hashOf({ mutations })).toBe(hashOf({ mutations: [] }));
 });
 
-test.for([
+const HARMS_OF_IDEAS = [
   ['One ack commits', 'I-LOSS'],
   ['Ack before fsync', 'I-LOSS'],
   ['Highest ID leads', 'I-LIVE'],
   ['Flexible quorums', 'I-DUR'],
-])('the idea "%s" shows %s', async ([title, property]) => {
+];
+
+test.for(everyNth(HARMS_OF_IDEAS, 2))('the idea "%s" shows %s', async ([title, property]) => {
   const { code, servers } = IDEAS.find((idea) => idea.title === title)!;
   const settings = await settingsFor(code, servers === '' ? null : Number(servers));
-  expect(refine(settings, repeats(Infinity, property === 'I-LOSS' ? 60 : 10)).property).toBe(property);
+  expect(refine(settings, { most: repeats(Infinity, property === 'I-LOSS' ? 60 : 10) }).property).toBe(property);
 });
+
+/** The old leader has the write, so the vote that it cast before it led says nothing about its log. */
+function expectNoEarlyVote(repro: string): void {
+  const { steps } = explainFile(repro)!.explanation;
+  expect(steps.map(({ text }) => text).join(' ')).not.toMatch(/beats s5 \(epoch 0/);
+}
 
 test('a commit with two acks loses a write, although the first violation is only a wrong state on three servers', async () => {
-  const refined = refine(await settingsFor(IDEAS.at(-1)!.code), Infinity, true);
+  const refined = refine(await settingsFor(IDEAS.at(-1)!.code), { knownSeed: 8, minimizes: IS_FULL_RUN });
   expect(refined).toMatchObject({ property: 'I-LOSS', brokenRule: 'I-CFG' });
-  // The old leader has the write, so the vote that it cast before it led says nothing about its log.
-  expect(
-    explainFile(refined.repro)
-      ?.explanation.steps.map(({ text }) => text)
-      .join(' '),
-  ).not.toMatch(/beats s5 \(epoch 0/);
+  inFullRun(() => expectNoEarlyVote(refined.repro));
 });
 
-test('a commit that needs three acks shows an outage, although the first violation is only a leftover request', async () => {
-  const refined = refine(await settingsFor('export const commits = (isQuorum, acks) => isQuorum && acks.length >= 3;'));
-  expect(refined).toMatchObject({ property: 'I-LIVE', brokenRule: 'I-WORK' });
+test('the explanation of that lost write leaves out a vote from before its candidate led', async () => {
+  await loadSandboxIfNeeded(TWO_ACKS_RUN);
+  expectNoEarlyVote(TWO_ACKS_RUN);
+});
+
+const THREE_ACKS = 'export const commits = (isQuorum, acks) => isQuorum && acks.length >= 3;';
+
+test('a leftover request is no harm, so the search continues', async () => {
+  expect(refine(await settingsFor(THREE_ACKS), { knownSeed: 8, most: 2 })).toMatchObject({ property: 'I-WORK', harmlessRuns: 2 });
+});
+
+inFullRun(() => {
+  test('a commit that needs three acks shows an outage, although the first violation is only a leftover request', async () => {
+    expect(refine(await settingsFor(THREE_ACKS))).toMatchObject({ property: 'I-LIVE', brokenRule: 'I-WORK' });
+  });
 });
 
 test("a resumed search doesn't count its runs twice", async () => {
@@ -101,33 +122,47 @@ test("a resumed search doesn't count its runs twice", async () => {
 });
 
 test("a server that forgets its promise can't restart, and Stop keeps that result", async () => {
-  expect(refine(await settingsFor('export const savesAcceptedEpoch = false;'), 5)).toMatchObject({ property: 'I-BOOT', harmlessRuns: 0 });
-});
-
-test('the page and the terminal explain the harm, and not the wrong state that comes before it', async () => {
-  const source =
-    '// Half is enough.\nexport const containsQuorum = (sids, all) => 2 * all.filter((sid) => sids.includes(sid)).length >= all.length; \r\n\t\n';
-  const { repro, property, brokenRule } = refine(await settingsFor(source));
-  const register = await prepareEmbeddedCode(repro, 'found');
-  const { violated, explained } = withoutCustomMutations(() => {
-    register();
-    const violations = runToEnd(openRun(parseScenario(repro, 'found'))).properties.flatMap(({ violation }) => violation ?? []);
-    return { violated: violations.toSorted((a, b) => a.event - b.event).map((each) => each.property), explained: explainFile(repro) };
+  expect(refine(await settingsFor('export const savesAcceptedEpoch = false;'), { most: 5 })).toMatchObject({
+    property: 'I-BOOT',
+    harmlessRuns: 0,
   });
-  expect([brokenRule, property, explained?.explanation.invariant.id]).toEqual(['I-CFG', 'I-LOSS', 'I-LOSS']);
-  expect(violated.indexOf('I-LOSS')).toBeGreaterThan(0);
-  const { out } = await zablab(['explain', '-'], { stdin: repro });
-  expect(out).toMatch(/^Broken rule I-LOSS: [^]*^The change \(my-change@\w+\) is:\n {2}export const containsQuorum/m);
 });
 
-test('a follower that misses a proposal is headlined as that, and not as an internal error', async () => {
-  const { repro } = firstFind(await settingsFor('export const proposesToSyncing = false;'));
-  expect(explainFile(repro)?.explanation.headline).toBe('A follower got a proposal out of order');
-});
+test(
+  'the page and the terminal explain the harm, and not the wrong state that comes before it',
+  longBecause('it explains two runs'),
+  async () => {
+    const source =
+      '// Half is enough.\nexport const containsQuorum = (sids, all) => 2 * all.filter((sid) => sids.includes(sid)).length >= all.length; \r\n\t\n';
+    const { repro, property, brokenRule } = refine(await settingsFor(source), { knownSeed: 8 });
+    const register = await prepareEmbeddedCode(repro, 'found');
+    const { violated, explained } = withoutCustomMutations(() => {
+      register();
+      const violations = runToEnd(openRun(parseScenario(repro, 'found'))).properties.flatMap(({ violation }) => violation ?? []);
+      return { violated: violations.toSorted((a, b) => a.event - b.event).map((each) => each.property), explained: explainFile(repro) };
+    });
+    expect([brokenRule, property, explained?.explanation.invariant.id]).toEqual(['I-CFG', 'I-LOSS', 'I-LOSS']);
+    expect(violated.indexOf('I-LOSS')).toBeGreaterThan(0);
+
+    // The terminal also replays the run without each fault, so CI gives it one that's minimized.
+    const [stdin, rule] = IS_FULL_RUN ? [repro, 'containsQuorum'] : [TWO_ACKS_RUN, 'commits'];
+    const { out } = await zablab(['explain', '-'], { stdin });
+    expect(out).toMatch(new RegExp(`^Broken rule I-LOSS: [^]*^The change \\(my-change@\\w+\\) is:\\n {2}export const ${rule}`, 'm'));
+  },
+);
+
+test(
+  'a follower that misses a proposal is headlined as that, and not as an internal error',
+  longBecause("it explains a run that isn't minimized"),
+  async () => {
+    const { repro } = firstFind(await settingsFor('export const proposesToSyncing = false;'), 19);
+    expect(explainFile(repro)?.explanation.headline).toBe('A follower got a proposal out of order');
+  },
+);
 
 test('a write that its client saw early is not reported as lost when the same leader is elected again', async () => {
   const { mutations } = await settingsFor("export const leaderAppliesAt = 'proposal';");
-  for (let seed = 1; seed <= repeats(100, 10); seed++) {
+  for (let seed = 1; seed <= repeats(100, 4); seed++) {
     // On a fast network, the commit can overtake the early reply.
     const text = `seed: ${seed}
 network: { latency: 10ms }
@@ -177,7 +212,7 @@ test("the user's own fields, comments, and built-in ones get no warning", () => 
 
 test('a rule that throws during the search for harm is named', async () => {
   const throwing = '\nexport const commits = (_, acks) => { if (acks[0] === 1) throw new Error("oh"); return true; };';
-  const { crashes } = refine(await settingsFor(throwing));
+  const { crashes } = refine(await settingsFor(throwing), { most: repeats(Infinity, 12) });
   expect(crashes).toMatchObject({ line: 2, message: expect.stringContaining('`commits` threw an error: oh') });
 });
 
@@ -196,6 +231,7 @@ test.for([
 
 test.for(['throw new Error("oh")', 'return 1', 'for (;;);', 'return Array(2 ** 32 - 1).includes(1)'])(
   'a rule that does `%s` fails at its line',
+  longBecause("a runaway rule has to reach the sandbox's real limit"),
   async (body) => {
     const settings = await settingsFor(`// A comment\nexport function commits() { ${body} }`);
     expect(runChunk({ settings, first: 1, last: 1 }, HOST).aborted).toMatchObject([{ line: 2 }]);

@@ -22,7 +22,7 @@ import { performClick, openSession } from '../../web/worker/perform-action.ts';
 import { clicksOf } from '../../web/worker/branches.ts';
 import { activeBranch, cursorEvent } from '../../web/worker/session.ts';
 import { answersPath, formatAnswers, playStep } from './lesson-player.ts';
-import { sampleOf } from '../support/sample.ts';
+import { everyNth, sampleOf } from '../support/sample.ts';
 
 const HEADING_MAX = 48;
 const WORDS_MAX = 40;
@@ -40,7 +40,7 @@ test('the course includes every lesson, and each links to the next', () => {
 });
 
 describe.for(lessons)('%s', ([file, text]) => {
-  const { beats = [], try: tries = {}, next = [] } = activeBranch(openSession({ text, file })).run.scenario.document;
+  const { beats = [], try: tries = {}, next = [] } = parseScenario(text, file).document;
 
   test.for(sampleOf(['2', '1', '3', '4', '5'], 1))(
     'seed %s: every beat ends, and every question is answered by the run in the same way',
@@ -52,7 +52,7 @@ describe.for(lessons)('%s', ([file, text]) => {
       await expect(formatAnswers(beats, answers)).toMatchFileSnapshot(`../../${answersPath(file)}`);
       expect(session.bug).toBeNull();
       // Each suggested fault must work at the end of the lesson.
-      for (const lines of Object.values(tries)) {
+      for (const lines of sampleOf(Object.values(tries), 1)) {
         const end = openSession({ text, file, seed, clicks: clicksOf(activeBranch(session)), event: cursorEvent(session) });
         for (const line of toScriptLineList(lines)) performClick(end, JSON.stringify(line), end.time);
         expect(end.bug).toBeNull();
@@ -99,15 +99,6 @@ describe.for(lessons)('%s', ([file, text]) => {
     });
   });
 
-  test('`zablab run` under the latest release finds the same answers as the page, and checks the sample answers', () => {
-    const session = openSession({ text, file });
-    const begun: number[] = [];
-    const expected = beats.map((beat) => ({ answer: playStep(session, beat, begun), problem: null }));
-    // A lesson that needs the bug-free servers has to say why.
-    const preset = /^preset: fixed # \w/m.test(text) ? 'fixed' : NEWEST_RELEASE;
-    expect([...checkLesson(parseScenario(text, file), { preset })]).toMatchObject(expected);
-  });
-
   test('a button says what it does', () => {
     expect(
       beats.filter((beat) => beat.do !== undefined && beat.ask === undefined && beat.goal === undefined && beat.button === undefined),
@@ -120,6 +111,21 @@ describe.for(lessons)('%s', ([file, text]) => {
     expect(next.length).toBeGreaterThan(0);
   });
 });
+
+test.for(everyNth(lessons, 4))(
+  'under the latest release, `zablab run %s` finds the same answers as the page, and checks the sample answers',
+  ([file, text]) => {
+    // A lesson that needs the bug-free servers has to say why.
+    const preset = /^preset: fixed # \w/m.test(text) ? 'fixed' : NEWEST_RELEASE;
+    const scenario = parseScenario(text, file);
+    const beats = scenario.document.beats!;
+    const checked = [...checkLesson(scenario, { preset })];
+    const answers = checked.map(({ answer }) => answer);
+
+    expect(checked).toMatchObject(beats.map(() => ({ problem: null })));
+    expect(formatAnswers(beats, answers)).toBe(readFileSync(answersPath(file), 'utf8'));
+  },
+);
 
 test("an answer's position and length don't give it away", () => {
   const questions = lessons.flatMap(([file, text]) => {
@@ -165,7 +171,7 @@ test("a link from before lesson 9 slowed s3's clock opens the old text", () => {
 describe('lessons of an earlier course', () => {
   const earlier = all.filter(([file]) => file.startsWith('scenarios/earlier/'));
 
-  test.for(earlier)('%s still plays through', ([file, text]) => {
+  test.for(everyNth(earlier, 4))('%s still plays through', ([file, text]) => {
     const session = openSession({ text, file });
     const begun: number[] = [];
     const { beats = [] } = activeBranch(session).run.scenario.document;

@@ -23,10 +23,13 @@ import { requestMetrics } from '../../web/worker/live/request-metrics.ts';
 import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, eventCount, forkBranchAt, type Session } from '../../web/worker/session.ts';
+import { repeats } from '../support/sample.ts';
+import { longBecause } from '../support/long-test.ts';
 import { ALL, NOTHING, scenarioText } from './moment.ts';
 import { randomFaults } from './random-faults.ts';
 
-const SEEDS = Array.from({ length: 12 }, (_, i) => i + 1);
+const ALL_SEEDS = 12;
+const SEEDS = Array.from({ length: repeats(ALL_SEEDS, 2) }, (_, i) => i + 1);
 const SAMPLE_US = 250_000;
 const REPAIR_US = 25_000_000;
 const END_US = 45_000_000;
@@ -97,7 +100,7 @@ function playRun(seed: number) {
 
 describe('in random runs', () => {
   let played: ReturnType<typeof playRun>[] | null = null;
-  /** Collects the false claims that `check` reports, and counts the claims that it looked at. */
+  /** Collects the false claims that `check` reports, and counts the claims that it looked at. `least` is for all seeds. */
   function falseClaims(
     least: number,
     check: (run: ReturnType<typeof playRun>, claim: (holds: boolean, what: unknown) => void) => void,
@@ -109,10 +112,10 @@ describe('in random runs', () => {
         count += 1;
         if (!holds) found.push(`seed ${run.seed}: ${JSON.stringify(what)}`);
       });
-    return count < least ? [`only ${count} claims were checked`] : found.slice(0, 5);
+    return count < (least * SEEDS.length) / ALL_SEEDS ? [`only ${count} claims were checked`] : found.slice(0, 5);
   }
 
-  test('the state in the caption is what the servers and clients show', () => {
+  test('the state in the caption is what the servers and clients show', longBecause('it plays the runs that all tests here share'), () => {
     const found = falseClaims(500, ({ samples, wrong, confirmed, noted }, claim) => {
       claim(wrong.length === 0, wrong);
       for (const { time, event, live } of samples) {
@@ -217,7 +220,7 @@ describe('in random runs', () => {
   });
 
   test('the scoreboard agrees with the measurements of the workload', () => {
-    const found = falseClaims(SEEDS.length, ({ session, writes }, claim) => {
+    const found = falseClaims(ALL_SEEDS, ({ session, writes }, claim) => {
       const { confirmed, failed, unknown, lost } = requestCounts(activeBranch(session).simulation.monitor.measurements);
       const expected = { confirmed, failed, unknown, lost };
       for (const { note } of writes.filter((each) => !isWorkloadCall(each.note.call)))

@@ -17,6 +17,8 @@ import { findStep } from '../../web/worker/live/steps.ts';
 import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, cursorEvent, type Session } from '../../web/worker/session.ts';
+import { everyNth } from '../support/sample.ts';
+import { longBecause } from '../support/long-test.ts';
 import { NOTHING, scenarioText } from './moment.ts';
 
 const open = (id: string, seed: string | null = null): Session => openSession({ text: scenarioText(id), file: `${id}.yaml`, seed });
@@ -58,17 +60,21 @@ function foldedRows(session: Session): string[] {
     });
 }
 
-test('Next alone tells each demonstration, and the rows retell it', async () => {
-  const told = [...DEMONSTRATIONS.keys(), ...REPAIR_DEMONSTRATIONS.keys()].map((id) => {
-    const session = open(id);
-    expect(foldedRows(session)).toEqual([]);
-    const captions = pressNext(session);
-    expect(isAtEnd(stateOf(session))).toBe(true);
-    expect(stateOf(session).live.isResultCurrent).toBe(false);
-    return [`# ${id}`, ...captions, '', ...foldedRows(session).map((row) => `  ${row}`), ''].join('\n');
-  });
-  await expect(told.join('\n')).toMatchFileSnapshot('demonstrations.txt');
-});
+test(
+  'Next alone tells each demonstration, and the rows retell it',
+  longBecause('it presses Next through every demonstration'),
+  async () => {
+    const told = [...DEMONSTRATIONS.keys(), ...REPAIR_DEMONSTRATIONS.keys()].map((id) => {
+      const session = open(id);
+      expect(foldedRows(session)).toEqual([]);
+      const captions = pressNext(session);
+      expect(isAtEnd(stateOf(session))).toBe(true);
+      expect(stateOf(session).live.isResultCurrent).toBe(false);
+      return [`# ${id}`, ...captions, '', ...foldedRows(session).map((row) => `  ${row}`), ''].join('\n');
+    });
+    await expect(told.join('\n')).toMatchFileSnapshot('demonstrations.txt');
+  },
+);
 
 test('Next stops after 15 quiet seconds, whether or not the run is already recorded', () => {
   const session = live();
@@ -96,7 +102,7 @@ test('Next stops at a violation', () => {
   expect(stateOf(session).invariants.first?.event).toBe(cursorEvent(session));
 });
 
-test.for([
+const EVENTFUL = [
   'basics/quotas',
   'basics/persistent-watches',
   'basics/client-moves',
@@ -104,7 +110,9 @@ test.for([
   'basics/containers-and-ttl',
   'failures/leader-in-minority',
   'failures/upgrade-without-snapshot',
-])('Next skips no reply, notification, reconnection, refusal, or fault of %s', (id) => {
+];
+
+test.for(everyNth(EVENTFUL, 2, 1))('Next skips no reply, notification, reconnection, refusal, or fault of %s', (id) => {
   const session = open(id);
   moveTo(session, { end: true });
   const { eventLog } = activeBranch(session);

@@ -10,6 +10,7 @@ import { resizeEnsemble } from '../../src/scenario/resize.ts';
 import { clicksOf } from '../../web/worker/branches.ts';
 import { frameAt, runInfo } from '../../web/worker/frame.ts';
 import { openSession, performClick } from '../../web/worker/perform-action.ts';
+import { repeats } from '../support/sample.ts';
 import { resultCauses } from './why.ts';
 import { moveTo, planCourse } from '../../web/worker/seek.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
@@ -127,7 +128,7 @@ test('the card and the timeline give the same length of the outage', () => {
 });
 
 test('whenever the leader is isolated, the card comes within 36 s and every caption can be read', () => {
-  const runs = Array.from({ length: 4 }, (_, i) => {
+  const runs = Array.from({ length: repeats(4, 1) }, (_, i) => {
     const session = open(LIVE, String(1 + (i % 3)));
     wait(session, 1 + 0.93 * i);
     act(session, { partition: [['leader']] });

@@ -15,6 +15,8 @@ import { frameAt } from '../../web/worker/frame.ts';
 import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, cursorEvent, type Session } from '../../web/worker/session.ts';
+import { everyNth } from '../support/sample.ts';
+import { longBecause } from '../support/long-test.ts';
 import { NOTHING, scenarioText, sessionAt, stepUntil } from './moment.ts';
 import { verdictOf } from './verdict.ts';
 
@@ -164,7 +166,7 @@ test.for(['services/naming', 'failures/long-absence'])('the timeline of %s shade
 
 const idsIn = (folder: string): string[] => readdirSync(`scenarios/${folder}`).map((file) => `${folder}/${file.replace('.yaml', '')}`);
 
-test.for([...idsIn('sync'), 'failures/long-absence'])('%s opens within a dozen presses of its synchronization', (id) => {
+test.for([...everyNth(idsIn('sync'), 4), 'failures/long-absence'])('%s opens within a dozen presses of its synchronization', (id) => {
   const session = open(id);
   const opening = cursorEvent(session);
   moveTo(session, { end: true });
@@ -180,7 +182,7 @@ test('the total power loss is a few presses away, but an old link opens where it
   expect(linkedEvent({ scenario: { name }, engine: '0.8.0', event: null })).toBe(cursorEvent(former));
 });
 
-test('only the scenarios about the first election open at their start', () => {
+test('only the scenarios about the first election open at their start', longBecause('it opens every scenario in three folders'), () => {
   const ids = ['basics', 'failures', 'services'].flatMap(idsIn);
   expect(ids.filter((id) => cursorEvent(open(id)) === 0)).toEqual([
     'basics/election-of-five',

@@ -9,6 +9,7 @@ import { stepText } from '../../web/text/steps.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
+import { sampleOf } from '../support/sample.ts';
 import { click } from './menu-faults.ts';
 import { NOTHING, sessionAt } from './moment.ts';
 
@@ -42,7 +43,7 @@ test('a killed client’s session is old only once the client has a new one', ()
 });
 
 test('stuck writes are put down to the clients exactly while none of them is connected', () => {
-  const claims = [1, 2, 3, 4].flatMap((seed) => {
+  const claims = sampleOf([1, 2, 3, 4], 2).flatMap((seed) => {
     const session = live(seed, [4, { kill: 'all' }], [22, { start: 'all' }]);
     return Array.from({ length: 20 }, (_, i) => {
       moveTo(session, { time: 22e6 + i * 100_000 });

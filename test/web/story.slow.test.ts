@@ -12,7 +12,7 @@ import { nameVariedSetting } from '../../web/worker/saved-run/varied-setting.ts'
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, cursorEvent, eventCount, type Session } from '../../web/worker/session.ts';
 import { currentTimingCaveat } from '../../web/worker/warnings.ts';
-import { repeats } from '../support/sample.ts';
+import { everyNth, repeats } from '../support/sample.ts';
 import { click, openAtFault, playTo } from './menu-faults.ts';
 import { NOTHING, scenarioText } from './moment.ts';
 import { verdictOf } from './verdict.ts';
@@ -21,7 +21,7 @@ const PRESSES_MAX = 400;
 const SCENARIOS = ['basics', 'failures', 'services', 'sync'].flatMap((folder) =>
   readdirSync(`scenarios/${folder}`).map((file) => `${folder}/${file.replace('.yaml', '')}`),
 );
-const SAMPLE = SCENARIOS.filter((_, i) => i % Math.ceil(SCENARIOS.length / repeats(SCENARIOS.length, 12)) === 0);
+const SAMPLE = SCENARIOS.filter((_, i) => i % Math.ceil(SCENARIOS.length / repeats(SCENARIOS.length, 3)) === 0);
 
 const open = (id: string): Session => openSession({ text: scenarioText(id), file: `${id}.yaml` });
 const outlookOf = (session: Session) => frameAt(session, NOTHING).outlook;
@@ -111,13 +111,15 @@ test('a live run has no end, even without its traffic', () => {
   expect(outlookOf(session).hasEnd).toBe(false);
 });
 
-test.for([
+const LATE_ACTIONS = [
   [{ isolate: 'leader' }, 'established'],
   [{ pause: 'leader' }, 'established'],
   [{ kill: 'bob' }, 'session-end'],
   [{ kill: ['s1', 's2'] }, 'trigger'],
   [{ alice: 'create /late' }, 'reply'],
-] as const)('after %j at the end, Next goes on to the step “%s” and a new end', ([line, kind]) => {
+] as const;
+
+test.for(everyNth(LATE_ACTIONS, 2))('after %j at the end, Next goes on to the step “%s” and a new end', ([line, kind]) => {
   const session = open('basics/first-steps');
   pressToEnd(session);
   const before = kindsOf(session).length;

@@ -19,6 +19,7 @@ import { frameAt } from '../../../web/worker/frame.ts';
 import { openSession } from '../../../web/worker/perform-action.ts';
 import { moveTo } from '../../../web/worker/seek.ts';
 import { NOTHING, scenarioText } from '../moment.ts';
+import { everyNth, inFullRun } from '../../support/sample.ts';
 import { DEMONSTRATION, drawPicture, FOLDED_LAPTOP, LAPTOP, makeMessage, PHONE, stageAfter, type Picture } from './picture.ts';
 
 const TITLES = ['ACK 1.2', 'PROPOSAL 12.3456', 'COMMITANDACTIVATE 1.3', 'set /services/db/primary-host db2.example.com'];
@@ -48,8 +49,11 @@ function generate(count: number, seed: number): StageViewModel {
   return { ...stage, messages };
 }
 
+/** Each seed has its own kind of fault, so CI spreads them over the sizes. */
+const seedsFor = (count: number): number[] => everyNth(range(4), 4, count);
+
 const PICTURES = range(1, 10).flatMap((count) =>
-  range(4).flatMap((seed) => {
+  seedsFor(count).flatMap((seed) => {
     const stage = generate(count, seed);
     return [LAPTOP, DEMONSTRATION, PHONE].map((size) => ({
       name: `${count} servers, seed ${seed}, ${size.width} px`,
@@ -161,28 +165,30 @@ test.for([...DEMONSTRATIONS.keys()])('each message in %s has its whole label', (
   expect(labels).not.toEqual([]);
 });
 
-test('on a laptop, nine steps of ten name all their messages', () => {
-  const ids = [
-    'sync/sync-09-another-branch',
-    'sync/sync-03-one-too-many',
-    'services/configuration',
-    'services/barrier',
-    'services/naming',
-    'basics/members-change',
-    'basics/election-of-five',
-    'failures/leader-in-minority',
-  ];
-  const pictures = ids.flatMap((id) => stagesOfSteps(id, 12)).map((stage) => drawPicture(stage, FOLDED_LAPTOP));
-  const busy = pictures.filter(({ messages }) => messages.length > 0);
-  const dotted = busy.filter(
-    ({ labels, unslotted }) => unslotted.length > 0 || labels.some(({ occupant, wording }) => 'top' in occupant && wording === null),
-  );
-  expect(dotted.length).toBeLessThanOrEqual(busy.length / 10);
+inFullRun(() => {
+  test('on a laptop, nine steps of ten name all their messages', () => {
+    const ids = [
+      'sync/sync-09-another-branch',
+      'sync/sync-03-one-too-many',
+      'services/configuration',
+      'services/barrier',
+      'services/naming',
+      'basics/members-change',
+      'basics/election-of-five',
+      'failures/leader-in-minority',
+    ];
+    const pictures = ids.flatMap((id) => stagesOfSteps(id, 12)).map((stage) => drawPicture(stage, FOLDED_LAPTOP));
+    const busy = pictures.filter(({ messages }) => messages.length > 0);
+    const dotted = busy.filter(
+      ({ labels, unslotted }) => unslotted.length > 0 || labels.some(({ occupant, wording }) => 'top' in occupant && wording === null),
+    );
+    expect(dotted.length).toBeLessThanOrEqual(busy.length / 10);
+  });
 });
 
 test('each badge of a violation has a place that covers no node, fault, caption, or other badge', () => {
   const failed = range(1, 7).flatMap((count) =>
-    range(4).flatMap((seed) => {
+    seedsFor(count).flatMap((seed) => {
       const stage = generate(count, seed);
       const { layout, wires } = drawPicture(stage, FOLDED_LAPTOP);
       const nodes = [0, ...layout.boxes.keys()];

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { repeats } from '../../support/sample.ts';
+import { longBecause } from '../../support/long-test.ts';
 import { linkTo, script } from './commands.ts';
 import { panesOf } from './properties.ts';
 import { openPage, startPage } from './virtual-page.ts';
@@ -37,7 +38,7 @@ test('a playing run loses no action and no Undo, and ends up playing only if tha
     const { clicks, playback } = page.getState();
     expect({ lines: clicks.map(({ line }) => line), kind: playback.kind }).toEqual(expected);
   });
-  await fc.assert(property, { numRuns: repeats(100, 15) });
+  await fc.assert(property, { numRuns: repeats(100, 5) });
 });
 
 test("undoing a second fault doesn't bring back the one that was undone before it", async () => {
@@ -120,15 +121,19 @@ test('a link into a long run draws its first frame after one request, and an act
   expect(page.getState().clicks).toMatchObject([{ after: 25_000 }]);
 });
 
-test('a rerun returns to an event that takes several requests', async () => {
-  const page = await openPage(`${LIVE}&e=25000`);
-  const { scenario, cursor } = page.getState();
-  const summary = page.rerunScenario({ text: `${scenario.text}# A comment\n`, before: scenario.text, keepsPlace: true });
-  await page.settle();
+test(
+  'a rerun returns to an event that takes several requests',
+  longBecause('it takes 25,000 events to need several requests'),
+  async () => {
+    const page = await openPage(`${LIVE}&e=25000`);
+    const { scenario, cursor } = page.getState();
+    const summary = page.rerunScenario({ text: `${scenario.text}# A comment\n`, before: scenario.text, keepsPlace: true });
+    await page.settle();
 
-  expect(await summary).not.toContain('diverge');
-  expect(page.getState().cursor).toMatchObject({ event: 25_000, hash: cursor.hash });
-});
+    expect(await summary).not.toContain('diverge');
+    expect(page.getState().cursor).toMatchObject({ event: 25_000, hash: cursor.hash });
+  },
+);
 
 test("a double click on a lesson's button counts once", async () => {
   const page = await openPage('#s=lessons/a-moment-that-never-was', SLOW);

@@ -8,6 +8,8 @@ import { labeledStepsAt } from '../../../src/explain/steps/callouts.ts';
 import { labeledEvent } from '../../../web/store/state.ts';
 import { storyPlace } from '../../../web/store/story.ts';
 import { zablab } from '../../support/command-line.ts';
+import { everyNth } from '../../support/sample.ts';
+import { longBecause } from '../../support/long-test.ts';
 import { fileWith, linkTo, save, script, startPaused } from './commands.ts';
 import { panesOf } from './properties.ts';
 import { openPage, startPage, type VirtualPage } from './virtual-page.ts';
@@ -29,7 +31,7 @@ test('a bug opens at its first step without showing its end, and Next counts eve
 
 test("at each of a bug's steps, the fix has the same time, and both the way back and a bare link have the same panes", async () => {
   const page = await openPage(BUG);
-  for (const { event, at } of page.getState().explanation!.steps) {
+  for (const { event, at } of everyNth(page.getState().explanation!.steps, 5, 2)) {
     page.goTo(event);
     await page.settle();
     const panes = panesOf(page);
@@ -59,7 +61,7 @@ test("an earlier run's fix isn't mistaken for this run's", async () => {
   expect(page.getState().run?.mutations).toEqual([]);
 });
 
-test.each([
+test.for([
   ['passed', script('2')],
   ['failed-lines', script('3')],
   ['failed-lines', `${script('2')}expect: [{ state: /a = 3 on leader, before: 1s }]\n`],
@@ -74,15 +76,19 @@ test.each([
   ['violation-missing', `${script('2')}expect: [violates: I-LOSS]\n`],
   ['violation-ahead', withoutExpectations('bugs/zookeeper-2845')],
   ['violation-ahead', withoutExpectations('bugs/close-without-a-word')],
-])('at the start of script %#, the bar goes from no verdict to %s, as the command does', async (status, text) => {
-  const page = startPage(linkTo(text));
-  const seen = new Set<string>();
-  page.subscribe(() => seen.add(statusOf(page)));
-  await page.settle();
+] as const)(
+  'at the start of script %#, the bar goes from no verdict to %s, as the command does',
+  longBecause('one script has to outlast several of the worker’s requests'),
+  async ([status, text]) => {
+    const page = startPage(linkTo(text));
+    const seen = new Set<string>();
+    page.subscribe(() => seen.add(statusOf(page)));
+    await page.settle();
 
-  expect([...seen]).toEqual(['pending', status]);
-  expect((await zablab(['run', '-'], { stdin: text })).code).toBe(status === 'passed' ? 0 : 1);
-});
+    expect([...seen]).toEqual(['pending', status]);
+    expect((await zablab(['run', '-'], { stdin: text })).code).toBe(status === 'passed' ? 0 : 1);
+  },
+);
 
 test("each save and each edit gives the whole script's verdict, and keeps the reader's place", async () => {
   const page = await startPaused('#file');
@@ -120,22 +126,26 @@ test('an endless run speaks only of its past, and its link keeps the steps to a 
   expect(panesOf(await openPage(page.location.hash))).toEqual(panesOf(page));
 });
 
-test('a lecture keeps its answer at its question, and Present shows no step before the violation', async () => {
-  for (const address of [`${BUG}&e=0`, '#s=failures/leader-crash', linkTo(withoutExpectations('bugs/zookeeper-4643'), 850)]) {
-    const atQuestion = await openPage(address);
-    expect([statusOf(atQuestion), atQuestion.getState().explanation]).toEqual(['partial', null]);
-  }
+test(
+  'a lecture keeps its answer at its question, and Present shows no step before the violation',
+  longBecause('it opens four pages'),
+  async () => {
+    for (const address of [`${BUG}&e=0`, '#s=failures/leader-crash', linkTo(withoutExpectations('bugs/zookeeper-4643'), 850)]) {
+      const atQuestion = await openPage(address);
+      expect([statusOf(atQuestion), atQuestion.getState().explanation]).toEqual(['partial', null]);
+    }
 
-  const page = await openPage(BUG);
-  const { title } = page.getState().explanation!.steps[0]!;
-  const shown = () => [
-    labeledStepsAt(page.getState().explanation!.steps, labeledEvent(page.getState())).length,
-    currentCaption(page.getState()).startsWith(title),
-  ];
-  expect(shown()).toEqual([1, true]);
-  page.togglePresentation();
-  expect(shown()).toEqual([0, false]);
-});
+    const page = await openPage(BUG);
+    const { title } = page.getState().explanation!.steps[0]!;
+    const shown = () => [
+      labeledStepsAt(page.getState().explanation!.steps, labeledEvent(page.getState())).length,
+      currentCaption(page.getState()).startsWith(title),
+    ];
+    expect(shown()).toEqual([1, true]);
+    page.togglePresentation();
+    expect(shown()).toEqual([0, false]);
+  },
+);
 
 test("a lesson isn't looked into", async () => {
   const page = await openPage(linkTo(`${readBuiltInScenario('bugs/zookeeper-2845')}beats: [say: Watch.]\n`, null));
