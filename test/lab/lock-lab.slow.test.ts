@@ -17,7 +17,8 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
-import { repeats } from '../support/sample.ts';
+import { longBecause } from '../support/long-test.ts';
+import { everyNth, repeats, sampleWhere } from '../support/sample.ts';
 import { CORRECT, STUCK, UNSAFE, WASTEFUL } from './lock/variants.ts';
 import { gradeOf, solutionOf } from './solutions.ts';
 
@@ -27,8 +28,9 @@ const submit = (source: string): Submission => openSubmission(LOCK_LAB, source, 
 /** The first failure in the hidden runs whose names contain `run`. */
 function findFailure(source: string, run: string): JudgedFailure | null {
   const submission = submit(source);
+  const grounds = [...FIXED_SCENARIOS, ...sweepRequests(submission)];
   for (const seed of [0, 1, 2, 3])
-    for (const ground of [...FIXED_SCENARIOS, ...sweepRequests(submission)]) {
+    for (const ground of grounds) {
       const text = typeof ground === 'function' ? ground(seed) : '';
       const failure = text.includes(run) ? findLockFailure(submission, text, 'hidden.yaml') : null;
       if (failure !== null && passesWithRecipe(LOCK_LAB, text)) return failure;
@@ -37,15 +39,15 @@ function findFailure(source: string, run: string): JudgedFailure | null {
 }
 
 test('the reference solution gets full points', async () => {
-  expect(await gradeOf('lock', solutionOf('lock'), 45)).toMatchObject({ points: 100, hidden: { held: 45 } });
+  const runs = repeats(45, 3);
+  expect(await gradeOf('lock', solutionOf('lock'), runs)).toMatchObject({ points: 100, hidden: { held: runs } });
 });
 
-test.for(Object.entries(CORRECT).map(([name, source], i) => ({ name, source, i })))(
-  'a correct lock gets full points: $name',
-  async ({ source, i }) => {
-    expect(await gradeOf('lock', source, repeats(100, 5), 6 * i)).toMatchObject({ points: 100 });
-  },
-);
+const CORRECT_LOCKS = Object.entries(CORRECT).map(([name, source], i) => ({ name, source, i }));
+
+test.for(everyNth(CORRECT_LOCKS, 4, 1))('a correct lock gets full points: $name', async ({ source, i }) => {
+  expect(await gradeOf('lock', source, repeats(100, 3), 6 * i)).toMatchObject({ points: 100 });
+});
 
 test.for(Object.entries(UNSAFE))('an unsafe lock keeps none of the hidden points: %s', ([, [run, source, says]]) => {
   expect(findFailure(source, run)).toMatchObject({ share: 0, seen: [expect.stringMatching(says), expect.stringContaining(run)] });
@@ -55,7 +57,12 @@ test.for(Object.entries(STUCK))('a lock that gets stuck keeps half of them: %s',
   expect(findFailure(source, run)).toMatchObject({ share: 0.5, seen: [expect.stringMatching(says), expect.stringContaining(run)] });
 });
 
-test.for(Object.entries(WASTEFUL))('a wasteful lock loses 10 points: %s', async ([, [source, says]]) => {
+/** CI keeps the herds, which are the hardest to notice, a lock that polls, and one that's late. */
+const WASTEFUL_LOCKS = sampleWhere(Object.entries(WASTEFUL), ([name]) =>
+  /watches the holder|although it has a watch|through its watch/.test(name),
+);
+
+test.for(WASTEFUL_LOCKS)('a wasteful lock loses 10 points: %s', async ([, [source, says]]) => {
   const { marks, points } = await gradeOf('lock', source, repeats(50, 1));
   expect([points, marks.filter(({ why }) => why.length > 0)]).toMatchObject([
     90,
@@ -78,15 +85,19 @@ test('the worst failure decides the points, and its saved run shows it', async (
   expect(runToEnd(openRun(parseScenario(marks[5]!.scenario!, 'run.yaml'))).violation?.violation?.event).toBe(marks[5]!.event);
 });
 
-test('a full practice meets every situation, however many requests the lock makes', async () => {
-  const source = CORRECT['syncs before every call, backs off, and retries its write']!;
-  const runs = FIXED_SCENARIOS.length + sweepRequests(submit(source)).length;
-  const task = { lab: 'lock', source, file: 'lock.ts', scenarios: [], seed: 0, seeds: PRACTICE_RUNS, isPractice: true };
-  expect(runs).toBeGreaterThan(PRACTICE_RUNS);
-  expect((await gradeInSandbox(task)).hidden).toMatchObject({ runs, held: runs });
-});
+test(
+  'a full practice meets every situation, however many requests the lock makes',
+  longBecause('it runs a correct lock in every situation'),
+  async () => {
+    const source = CORRECT['syncs before every call, backs off, and retries its write']!;
+    const runs = FIXED_SCENARIOS.length + sweepRequests(submit(source)).length;
+    const task = { lab: 'lock', source, file: 'lock.ts', scenarios: [], seed: 0, seeds: PRACTICE_RUNS, isPractice: true };
+    expect(runs).toBeGreaterThan(PRACTICE_RUNS);
+    expect((await gradeInSandbox(task)).hidden).toMatchObject({ runs, held: runs });
+  },
+);
 
-test('a lock that lets nobody in earns nothing for being safe', async () => {
+test('a lock that lets nobody in earns nothing for being safe', longBecause('every one of its runs lasts until its deadline'), async () => {
   const { marks, points } = await gradeOf('lock', solutionOf('lock', [['if (before === undefined) return own;', '']]), 1);
   expect([points, marks[5]?.why[0]]).toEqual([0, expect.stringContaining('`acquire` is stuck')]);
 });

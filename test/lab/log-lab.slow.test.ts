@@ -8,6 +8,8 @@ import { gradeLogSteps, LOG_LAB } from '../../src/lab/replicated-log/log-lab.ts'
 import { generateRunPlan } from '../../src/lab/replicated-log/plan.ts';
 import { executePlan } from '../../src/lab/replicated-log/run.ts';
 import type { Grade } from '../../src/lab/grade.ts';
+import { repeats, sampleOf } from '../support/sample.ts';
+import { longBecause } from '../support/long-test.ts';
 import { edited, type Edits } from './log/edits.ts';
 import { inProcess } from './log/in-process.ts';
 
@@ -17,25 +19,34 @@ const TYPESCRIPT = readFileSync('test/lab/log/reference.ts', 'utf8');
 /** Its runs have few crashes. After each one, a process has to start, which takes longer than anything else. */
 const SEED = 13;
 
+/** The first three steps have requests, restarts, and messages between servers, which is all that a process sees. */
+const STEPS = sampleOf([1, 2, 3, 4, 5, 6, 7], 3);
+const FULL_POINTS = repeats(100, 30);
+
 /** Grades a submission that runs in real processes. */
-async function graded(file: string, source: string): Promise<Grade> {
-  const result = await gradeLogLab({ lab: 'log', file, source, scenarios: [], seed: SEED, seeds: 1 }, () => {});
+async function graded(file: string, source: string, steps = STEPS): Promise<Grade> {
+  const result = await gradeLogLab({ lab: 'log', file, source, scenarios: [], seed: SEED, seeds: 1, steps }, () => {});
   if ('grade' in result) return result.grade;
   throw new Error(result.notJudged);
 }
 
 const whyOf = ({ marks }: Pick<Grade, 'marks'>): string => marks.flatMap(({ why, story = '' }) => [...why, story]).join('\n');
 
-test('Raft gets full points in Python and TypeScript when run as processes', async () => {
-  expect(await graded('log.py', PYTHON)).toMatchObject({ points: 100, of: 100 });
-  expect(await graded('log.ts', TYPESCRIPT)).toMatchObject({ points: 100, of: 100 });
-});
+test(
+  'Raft gets full points in Python and TypeScript when run as processes',
+  longBecause('every simulated server is a process'),
+  async () => {
+    expect(await graded('log.py', PYTHON)).toMatchObject({ points: FULL_POINTS, of: FULL_POINTS });
+    expect(await graded('log.ts', TYPESCRIPT)).toMatchObject({ points: FULL_POINTS, of: FULL_POINTS });
+  },
+);
 
 test('each starter runs and gets no points', async () => {
+  const steps = sampleOf(STEPS, 1);
   for (const ending of ['.py', '.ts']) {
-    const starter = await graded(`log${ending}`, readFileSync(`docs/labs/07-a-log-of-your-own/starter${ending}`, 'utf8'));
-    expect(starter.marks.map(({ points }) => points)).toEqual([0, 0, 0, 0, 0, 0, 0]);
-    expect(whyOf(starter)).toContain('c1 got no reply');
+    const starter = await graded(`log${ending}`, readFileSync(`docs/labs/07-a-log-of-your-own/starter${ending}`, 'utf8'), steps);
+    expect(starter.marks.map(({ points }) => points)).toEqual(steps.map(() => 0));
+    expect(whyOf(starter)).toMatch(/c\d got no reply/);
   }
 });
 
@@ -48,12 +59,14 @@ test('the same seed gives the same run', () => {
 
 test('a failure is reported with its smallest failing run', () => {
   const programs = inProcess(edited(TYPESCRIPT, [['    persist({ vote: [term, who] });\n', '']]));
-  const programCheck = checkProgram({ used: programs, fresh: programs }, LOG_LAB, 2, 1);
+  const programCheck = checkProgram({ used: programs, fresh: programs }, { ...LOG_LAB, steps: sampleOf(LOG_LAB.steps, 3) }, 2, 1);
   let next = programCheck.next();
   while (next.done !== true) next = programCheck.next();
-  const why = whyOf({ marks: gradeLogSteps(next.value) });
+  const marks = gradeLogSteps(next.value);
+  const why = whyOf({ marks });
   expect(why).toMatch(/election safety.*\ns\d and s\d both became leader of epoch \d+[\s\S]*crashes/);
   expect(/\(seed (\d+)\)/.exec(why)?.[1]).toBe(/, seed (\d+), minimized/.exec(why)?.[1]);
+  expect(marks[2]?.diagram).toMatch(/^<svg [\s\S]*class="arrow"[\s\S]*election safety violated[\s\S]*<\/svg>\n$/);
 });
 
 const REQUESTED = '        n, value = self.done';
@@ -79,6 +92,6 @@ test('a program that keeps global state is rerun in fresh processes', async () =
     ['class Server:', 'SEEN = []\n\n\nclass Server:'],
     ['        self.log = []\n', '        SEEN.append(me)\n        log(len(SEEN))\n        self.log = []\n'],
   ];
-  const { marks, points } = await graded('log.py', edited(PYTHON, counts));
-  expect([points, marks.at(-1)?.title]).toEqual([100, expect.stringContaining('keeps state across restarts')]);
+  const { marks, points } = await graded('log.py', edited(PYTHON, counts), sampleOf(STEPS, 2));
+  expect([points, marks.at(-1)?.title]).toEqual([repeats(100, 15), expect.stringContaining('keeps state across restarts')]);
 });

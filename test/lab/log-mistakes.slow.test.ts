@@ -10,7 +10,7 @@ import { edited, RAFT, WITHOUT_NO_OP } from './log/edits.ts';
 import { inProcess } from './log/in-process.ts';
 import { MISTAKES } from './log/mistakes.ts';
 import { storyText } from './log/story-text.ts';
-import { sampleOf } from '../support/sample.ts';
+import { everyNth, sampleWhere } from '../support/sample.ts';
 
 const scriptedSeeds = (step: number): number[] =>
   seedsForStep(step, 0, PRACTICE_SEEDS).filter((seed) => seed >= FIRST_SCRIPTED_SEED && seed < FIRST_SEARCH_SEED);
@@ -48,10 +48,12 @@ test.for([
 /** One random run of each kind in step 6, and one of each other step with several servers. */
 const RANDOM: Readonly<Record<number, readonly number[]>> = { 3: [3], 4: [2], 5: [2], 6: [0, 1, 2, 3, 4, 6, 7, 9, 13], 7: [1] };
 
-test.for(CORRECT.map(({ name, source }) => [name, source] as const))('%s violates nothing', ([name, source]) => {
+/** In CI, the solutions share each step's runs between them. */
+test.for(CORRECT.map(({ name, source }, i) => [name, source, i] as const))('%s violates nothing', ([name, source, i]) => {
   // Step 7's scenes take as long as all the others together.
-  const scenesOf = (step: number): number[] => (step < 7 || /^\w+$|snapshots/.test(name) ? scriptedSeeds(step) : []);
-  const failures = [2, 3, 4, 5, 6, 7].map((step) => firstFailure(source, step, [...scenesOf(step), ...sampleOf(RANDOM[step] ?? [], 1)]));
+  const scenesOf = (step: number): number[] => (step < 7 || /^\w+$|snapshots/.test(name) ? everyNth(scriptedSeeds(step), 8, i) : []);
+  const randomOf = (step: number): number[] => sampleWhere(RANDOM[step] ?? [], (_, at) => at === 0 && step % 5 === i % 5);
+  const failures = [2, 3, 4, 5, 6, 7].map((step) => firstFailure(source, step, [...scenesOf(step), ...randomOf(step)]));
   expect(failures.flatMap((each) => (each === null ? [] : [[each.plan.step, each.plan.seed, each.violation]]))).toEqual([]);
 });
 

@@ -8,6 +8,7 @@ import { faultSeeds, FIRST_SEARCH_SEED, SEARCH_STEP } from '../../src/lab/replic
 import { SITUATIONS } from '../../src/lab/replicated-log/search/situations.ts';
 import { checkProgram } from '../../src/lab/replicated-log/check-program.ts';
 import { gradeLogSteps, LOG_LAB } from '../../src/lab/replicated-log/log-lab.ts';
+import { sampleWhere } from '../support/sample.ts';
 import { CORRECT } from './log/correct.ts';
 import { HELD_OUT_MISTAKES } from './log/held-out.ts';
 import { inProcess } from './log/in-process.ts';
@@ -57,7 +58,10 @@ const CASES: Readonly<Record<string, number>> = {
   'l.2.2: commits its history without any ack': 10811,
 };
 
-test.for(Object.entries(CASES))('the search catches: %s', ([name, code]) => {
+/** Its run takes as long as all the others together. */
+const SLOW_CASE = 'Raft rewrites its log by deleting it first';
+
+test.for(sampleWhere(Object.entries(CASES), ([name]) => name !== SLOW_CASE))('the search catches: %s', ([name, code]) => {
   const programs = inProcess(MISTAKES.find((each) => each.name === name)!.source);
   const [seed, recording] = [FIRST_SEARCH_SEED + code, FIRST_SEARCH_SEED + code - (code % 10_000)];
   const { points, names } = executePlan(generateRunPlan(SEARCH_STEP, recording), programs);
@@ -94,10 +98,9 @@ test("lab 2's mistake costs step 6", () => {
   });
 });
 
-test.for(CORRECT.map(({ name, source }, i) => [name, i % SITUATIONS.length, source] as const))(
-  '%s passes situation %d',
-  ([, situation, source]) => {
-    const failure = firstSearchFailure(source, situation);
-    expect(failure && [failure.plan.seed, failure.violation]).toBeNull();
-  },
-);
+const PAIRS = CORRECT.map(({ name, source }, i) => [name, i % SITUATIONS.length, source] as const);
+
+test.for(sampleWhere(PAIRS, ([name]) => name === 'Raft' || name === 'Zab in phases'))('%s passes situation %d', ([, situation, source]) => {
+  const failure = firstSearchFailure(source, situation);
+  expect(failure && [failure.plan.seed, failure.violation]).toBeNull();
+});

@@ -13,6 +13,7 @@ import { gradeInSandbox } from '../../src/lab/sandbox/grade-task.ts';
 import { describeUnmetExpectation } from '../../src/text/unmet-expectation.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
+import { everyNth } from '../support/sample.ts';
 import { edited, RAFT } from './log/edits.ts';
 import { inProcess } from './log/in-process.ts';
 import { skipPacking } from './skip-packing.ts';
@@ -150,7 +151,7 @@ test.for<[Record<string, string>, RegExp]>([
   expect(() => loadLab('x', files, ({ id }) => requireLab(id, 'test').files)).toThrow(message);
 });
 
-test.for(['vote', 'order', 'sync', 'lock'])('the starter of %s earns nothing, even with a cosmetic change', async (id) => {
+test.for(everyNth(['vote', 'order', 'sync', 'lock'], 3))('the starter of %s earns nothing, even with a cosmetic change', async (id) => {
   const task = taskForLab(requireLab(id, 'test'));
   const { points, marks } = await gradeInSandbox({
     ...task,

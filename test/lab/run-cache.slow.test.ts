@@ -10,6 +10,8 @@ import { VOTE_LAB } from '../../src/lab/vote-lab.ts';
 import type { CodeLab } from '../../src/lab/lab.ts';
 import { openSubmission } from '../../src/lab/submission.ts';
 import { loadSandbox } from '../../src/lab/sandbox/sandbox.ts';
+import { sampleOf } from '../support/sample.ts';
+import { longBecause } from '../support/long-test.ts';
 import { solutionOf } from './solutions.ts';
 
 const { open } = await loadSandbox();
@@ -29,13 +31,17 @@ const MISTAKES = {
   sync: ['zxid > peerLastZxid)', 'zxid >= peerLastZxid)'],
 } as const;
 
-test.for([VOTE_LAB, STEP_ORDER_LAB, SYNC_LAB])('lab $number: cached runs give the same verdicts as grading from scratch', (lab) => {
-  const right = solutionOf(lab.id);
-  const wrong = solutionOf(lab.id, [MISTAKES[lab.id as keyof typeof MISTAKES]]);
-  const known = makeRunCache();
-  const alone = [right, wrong].map((source) => hiddenRunsOf(lab, source, makeRunCache()));
-  for (const end of ['', '\n// again']) expect([right, wrong].map((source) => hiddenRunsOf(lab, source + end, known))).toEqual(alone);
-});
+test.for(sampleOf([STEP_ORDER_LAB, VOTE_LAB, SYNC_LAB], 1))(
+  'lab $number: cached runs give the same verdicts as grading from scratch',
+  longBecause('it grades two answers with and without the cache'),
+  (lab) => {
+    const right = solutionOf(lab.id);
+    const wrong = solutionOf(lab.id, [MISTAKES[lab.id as keyof typeof MISTAKES]]);
+    const known = makeRunCache();
+    const alone = [right, wrong].map((source) => hiddenRunsOf(lab, source, makeRunCache()));
+    for (const end of ['', '\n// again']) expect([right, wrong].map((source) => hiddenRunsOf(lab, source + end, known))).toEqual(alone);
+  },
+);
 
 function codeOf(isEven: (n: number) => boolean): SandboxedCode {
   return {

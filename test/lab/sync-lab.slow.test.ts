@@ -2,9 +2,11 @@
 
 import { expect, test } from 'vitest';
 import { SYNC_LAB } from '../../src/lab/sync-lab.ts';
+import { repeats } from '../support/sample.ts';
+import { longBecause } from '../support/long-test.ts';
 import { gradeOf, seedOfRun, solutionOf, type Edited } from './solutions.ts';
 
-test('the reference solution gets full points', async () => {
+test('the reference solution gets full points', longBecause('it grades a whole round of practice runs'), async () => {
   expect(await gradeOf('sync', solutionOf('sync'), 40)).toMatchObject({ points: 100, hidden: { held: 40 } });
 });
 
@@ -15,8 +17,9 @@ test('always sending a SNAP is safe but loses the points for bytes sent', async 
       "if (peerLastZxid >= -1) return { mode: 'SNAP' };\n  if (peerLastZxid === lastProcessedZxid)",
     ],
   ]);
-  const { marks, hidden, points } = await gradeOf('sync', always, 40);
-  expect([points, hidden?.held]).toEqual([72, 40]);
+  const runs = repeats(40, 4);
+  const { marks, hidden, points } = await gradeOf('sync', always, runs);
+  expect([points, hidden?.held]).toEqual([72, runs]);
   expect(marks.at(-1)).toMatchObject({ points: 0, why: [expect.stringMatching(/is enough/), expect.stringMatching(/bytes/)] });
 });
 
@@ -24,7 +27,7 @@ test('a sync plan that no server can carry out fails every hidden run', async ()
   const never = solutionOf('sync', [
     ['if (peerLastZxid ===', "if (peerLastZxid >= 0) return { mode: 'TRUNC', zxid: lastProcessedZxid };\n  if (peerLastZxid ==="],
   ]);
-  const { marks, hidden } = await gradeOf('sync', never, 8);
+  const { marks, hidden } = await gradeOf('sync', never, repeats(8, 2));
   expect(hidden).toMatchObject({ held: 0 });
   expect(marks.flatMap(({ why }) => why).join('\n')).toMatch(/your `planSync` returned TRUNC/);
 });
@@ -81,13 +84,17 @@ test.for([
   ['an empty committedLog', unless('committedLog.length === 0', NEWER), 'committedLog is empty'],
   ['an epoch that the leader lacks', unless('epochOf(peerLastZxid) === 2 && epochOf(committedLog.at(-1)?.zxid) === 3', NEWER), 'skips'],
   ['a long DIFF', solutionOf('sync', [['zxid > peerLastZxid)', 'zxid > peerLastZxid).slice(0, 200)']]), '300 writes'],
-] as const)('practice finds a mistake that is unsafe only with %s, and leaves it partial credit', async ([, source, run]) => {
-  const { marks } = await gradeOf('sync', source, 40, 987_654);
-  expect(marks[4]).toMatchObject({
-    points: expect.toBeOneOf([8, 9]),
-    why: expect.arrayContaining([expect.stringMatching(`is unsafe in .*${run}`)]),
-  });
-});
+] as const)(
+  'practice finds a mistake that is unsafe only with %s, and leaves it partial credit',
+  longBecause('it grades a whole round of practice runs'),
+  async ([, source, run]) => {
+    const { marks } = await gradeOf('sync', source, 40, 987_654);
+    expect(marks[4]).toMatchObject({
+      points: expect.toBeOneOf([8, 9]),
+      why: expect.arrayContaining([expect.stringMatching(`is unsafe in .*${run}`)]),
+    });
+  },
+);
 
 test('an answer that is stuck in one situation scores below the most wasteful one, and above any unsafe one', async () => {
   const { points, marks } = await gradeOf('sync', unless('peerLastZxid === 0 && committedLog.length === 4', 'throw new Error()'), 40);

@@ -3,17 +3,20 @@
 import { expect, test } from 'vitest';
 import { withoutRepeatedErrors } from '../../src/lab/grade.ts';
 import { VOTE_LAB } from '../../src/lab/vote-lab.ts';
+import { repeats } from '../support/sample.ts';
+import { longBecause } from '../support/long-test.ts';
 import { gradeOf, seedOfRun, solutionOf, type Edited } from './solutions.ts';
 
+const RUNS = repeats(20, 4);
 const EPOCH = 'if (candidate.peerEpoch !== mine.peerEpoch) return candidate.peerEpoch > mine.peerEpoch;';
 const ZXID = 'if (candidate.zxid !== mine.zxid) return candidate.zxid > mine.zxid;';
 const NUMBER = 'return candidate.leader > mine.leader;';
 
 test('the reference solution gets full points and passes every hidden run', async () => {
-  expect(await gradeOf('vote', solutionOf('vote'), 20)).toMatchObject({
+  expect(await gradeOf('vote', solutionOf('vote'), RUNS)).toMatchObject({
     points: 100,
     of: 100,
-    hidden: { runs: 20, held: 20, failed: [], messages: 100 },
+    hidden: { runs: RUNS, held: RUNS, failed: [], messages: 100 },
   });
 });
 
@@ -21,7 +24,7 @@ test.for<[string, Edited]>([
   ['the lowest number breaks the tie', [[NUMBER, 'return candidate.leader < mine.leader;']]],
   ['quorums as a number', [['> voters.length / 2', '>= Math.floor(voters.length / 2) + 1']]],
 ])('a correct variant passes the hidden runs: %s', async ([, edits]) => {
-  expect(await gradeOf('vote', solutionOf('vote', edits), 20)).toMatchObject({ points: 100 });
+  expect(await gradeOf('vote', solutionOf('vote', edits), RUNS)).toMatchObject({ points: 100 });
 });
 
 /** Each mistake with a part of the name of a situation that shows it. */
@@ -71,12 +74,16 @@ test.for<[string, string, Edited, RegExp]>([
   expect(marks.flatMap(({ why }) => why).join('\n')).toMatch(says);
 });
 
-test('unsafe costs more than stuck, which costs more than a flaw that no run shows', async () => {
-  const pointsOf = async (edits: Edited): Promise<number> => (await gradeOf('vote', solutionOf('vote', edits), 19, 40_000)).points;
-  expect(await pointsOf([['voters.filter((v) => sids.includes(v))', 'sids.filter((sid) => voters.includes(sid))']])).toBe(90);
-  expect(await pointsOf([[ZXID, ZXID.replaceAll('.zxid', '.zxid % 2 ** 32')]])).toBe(68);
-  expect(await pointsOf([['> voters.length / 2', '>= voters.length / 2']])).toBe(42);
-});
+test(
+  'unsafe costs more than stuck, which costs more than a flaw that no run shows',
+  longBecause('it grades three answers in every situation'),
+  async () => {
+    const pointsOf = async (edits: Edited): Promise<number> => (await gradeOf('vote', solutionOf('vote', edits), 19, 40_000)).points;
+    expect(await pointsOf([['voters.filter((v) => sids.includes(v))', 'sids.filter((sid) => voters.includes(sid))']])).toBe(90);
+    expect(await pointsOf([[ZXID, ZXID.replaceAll('.zxid', '.zxid % 2 ** 32')]])).toBe(68);
+    expect(await pointsOf([['> voters.length / 2', '>= voters.length / 2']])).toBe(42);
+  },
+);
 
 test.for([
   ['peerEpoch', 'epoch', 'Did you mean `peerEpoch`?'],
