@@ -25,9 +25,11 @@ test.for([
 ] as const)('every flag of %s is still accepted, with or without a value as before, and sets something', ([version, count]) => {
   const kept = z.record(z.string(), z.array(z.string())).parse(JSON.parse(readFileSync(`test/kept/flags-${version}.json`, 'utf8')));
   expect(Object.values(kept).flat()).toHaveLength(count);
-  for (const [name, released] of Object.entries(kept))
+  for (const [name, released] of Object.entries(kept)) {
+    const defaults = valuesOf(name, []);
     for (const flags of released)
-      expect(valuesOf(name, [flags.split(' ')[0] ?? '', ...sampleFor(flags)]), `${name} ${flags}`).not.toEqual(valuesOf(name, []));
+      expect(valuesOf(name, [flags.split(' ')[0] ?? '', ...sampleFor(flags)]), `${name} ${flags}`).not.toEqual(defaults);
+  }
 });
 
 test('an older spelling sets the same values as the flag that replaced it', () => {

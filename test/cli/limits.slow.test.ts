@@ -10,6 +10,7 @@ import { gzipSync } from 'node:zlib';
 import { beforeAll, expect, test } from 'vitest';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
+import { everyNth } from '../support/sample.ts';
 
 const LAUNCHER = 'src/cli/zablab.mjs';
 
@@ -63,7 +64,8 @@ test('--max-data sets that limit', async () => {
   expect(await zablab(['run', '-', '--max-data', '3'], { stdin })).toMatchObject({ code: 0 });
 });
 
-test.for(['run -', 'explain -', 'hunt - --sweep', 'hunt - --from-script --runs 1'])(
+// CI tries one command that makes a single run, and one that hunts.
+test.for(everyNth(['run -', 'explain -', 'hunt - --sweep', 'hunt - --from-script --runs 1'], 3))(
   '%s stops with a message when it fills the heap',
   async (command) => {
     const workload = 'workload: { clients: app, do: set / $n, size: 900KB, outstanding: 10 }';

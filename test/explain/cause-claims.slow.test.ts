@@ -10,6 +10,7 @@ import { loadPrograms } from '../../src/library/sandbox/load-programs.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import { repeats } from '../support/sample.ts';
+import { longBecause } from '../support/long-test.ts';
 import { listFalseClaims } from './false-claims.ts';
 import { listFalseFacts, REWINDING } from './false-facts.ts';
 import { listFailures } from './generated-failures.ts';
@@ -25,7 +26,7 @@ const examine = (text: string, results: ReturnType<typeof resultsOf>) =>
 
 let generated: ReturnType<typeof examineGenerated> | undefined;
 function examineGenerated() {
-  return [...listFailures(repeats(300, 28)), ...RARE_SEEDS.flatMap((seed) => [...listFailures(1, seed)])].map(
+  return [...listFailures(repeats(300, 6)), ...RARE_SEEDS.flatMap((seed) => [...listFailures(1, seed)])].map(
     ({ seed, text, expectations }) => ({
       title: `seed ${seed}`,
       text,
@@ -35,7 +36,7 @@ function examineGenerated() {
 }
 const failures = () => (generated ??= examineGenerated());
 
-test('every fact of a cause is true of the run', () => {
+test('every fact of a cause is true of the run', longBecause('it replays each rare failure'), () => {
   const wrong = failures().flatMap(({ title, text, findings }) =>
     listFalseFacts(text, findings.event, findings.account.cause).map((each) => `${title}: ${each}`),
   );
@@ -65,7 +66,7 @@ test('a condition is false "yet" only if a longer wait makes it true', () => {
   expect(claims.length).toBeGreaterThan(0);
 });
 
-test("the replays' verdicts are true, and change no cause", () => {
+test("the replays' verdicts are true, and change no cause", longBecause('it replays each rare failure'), () => {
   const claims = failures().flatMap(({ title, text, findings }) => {
     const replays = runToCompletion(replayFailedLine(parseScenario(text, 't'), {}, findings));
     const why = concludeLine(findings, replays);
@@ -74,5 +75,5 @@ test("the replays' verdicts are true, and change no cause", () => {
   });
 
   expect(claims.filter(({ wrong }) => wrong.length > 0)).toEqual([]);
-  expect(claims.length).toBeGreaterThan(15);
+  expect(claims.length).toBeGreaterThan(repeats(15, 4));
 });

@@ -13,7 +13,7 @@ import { scriptStateOf } from '../../src/simulation/driver.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import { advanceSimulation, openSimulation } from '../../src/simulation/simulation.ts';
 import { FAULTY_HEAD, generateFaultyScript } from '../support/faulty-scripts.ts';
-import { repeats } from '../support/sample.ts';
+import { repeats, sampleOf } from '../support/sample.ts';
 import { listFalseFacts } from './false-facts.ts';
 
 /** In the generated scripts, /k and /w always exist, and each causes only one type of event. */
@@ -48,7 +48,7 @@ const GROUPS = [
   ...['s1', 's3', 'leader'].flatMap((server) => ON_A_SERVER.map((group) => group.split('; ').map((text) => `${text} on ${server}`))),
   ...OTHERS.map((group) => group.split('; ')),
 ];
-const SEEDS = Array.from({ length: repeats(100, 12) }, (_, i) => i + 1);
+const SEEDS = Array.from({ length: repeats(100, 6) }, (_, i) => i + 1);
 
 const textOf = (script: readonly string[], tail = ''): string => `${FAULTY_HEAD}\nscript:\n- ${script.join('\n- ')}\n${tail}`;
 
@@ -57,7 +57,7 @@ function explain(script: readonly string[], tail = '') {
   return runToCompletion(explainLine(scenario, {}, runToEnd(openRun(scenario)).expectations, 0));
 }
 
-test.for(SEEDS)('equivalent conditions get one verdict and one true cause, with seed %i', (seed) => {
+test.for(sampleOf(SEEDS, 3))('equivalent conditions get one verdict and one true cause, with seed %i', (seed) => {
   const text = textOf(generateFaultyScript(seed));
   const record = makeLineRecord();
   const simulation = openSimulation(openRun(parseScenario(text, 't'), { traced: true }), (each) => recordLineEvent(record, each));

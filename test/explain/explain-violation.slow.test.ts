@@ -15,6 +15,8 @@ import { openRun, runToEnd, type RunOptions } from '../../src/simulation/run-sce
 import { advanceSimulation, openSimulation } from '../../src/simulation/simulation.ts';
 import type { Explanation } from '../../src/explain/steps/explanation.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
+import { longBecause } from '../support/long-test.ts';
+import { sampleWhere } from '../support/sample.ts';
 import { calloutFlaws, cardFlaws } from './picture-flaws.ts';
 import { untoldRequestFlaws } from './untold-requests.ts';
 
@@ -91,30 +93,67 @@ test("ZOOKEEPER-4643's steps say why the write is lost, and mark where it's miss
   await expect(explanationText(explanation, String)).toMatchFileSnapshot('../golden/cli/steps.txt');
 });
 
-test('every violation of every bug has a few true steps and labels with the requests that it needs, and together they cover all but two invariants', () => {
-  const names = SHIPPED.flatMap(([file]) => /^scenarios\/(bugs\/.*)\.yaml$/.exec(file)?.[1] ?? []);
-  const covered = new Set<string>();
-  const flaws = [...names, 'failures/stale-sync'].flatMap((name) => {
-    const scenario = read(name);
-    const result = runToEnd(openRun(scenario));
-    const first = earliestViolation(result);
-    // A later violation is explained only if its invariant is new, which keeps the test short.
-    const wanted = result.properties.flatMap(({ id, violation }) => (violation === first || !covered.has(id) ? (violation ?? []) : []));
-    return wanted.flatMap((violation) => {
-      covered.add(violation.property);
-      const explanation = explain(scenario, {}, violation);
-      const lacksBug = violation === first && name.startsWith('bugs/') && !explanation.steps.some(({ mistake }) => mistake !== undefined);
-      const pictured = violation === first ? [...calloutFlaws(scenario, explanation), ...cardFlaws(scenario, explanation)] : [];
-      const untold = violation === first ? untoldRequestFlaws(scenario, explanation) : [];
-      return [...flawsOf(scenario, explanation), ...pictured, ...untold, ...(lacksBug ? ['no step says what the bug did'] : [])].map(
-        (flaw) => `${name} ${violation.property}: ${flaw}`,
-      );
+/** CI's sample has a bug for each invariant that a bug's scenario violates. */
+const SAMPLED_BUGS = [
+  'child-lost-on-replay',
+  'ended-session-writes',
+  'event-after-reply',
+  'joiner-round-ignored',
+  'leader-applies-on-propose',
+  'lock-without-fencing',
+  'log-before-propose',
+  'no-discovery',
+  'no-lastzxid-check',
+  'numbered-by-children',
+  'old-quorum-only',
+  'pending-acl-ignored',
+  'promoted-observer-skips-log',
+  'retry-duplicates',
+  'root-under-two-names',
+  'session-moved-unchecked',
+  'torn-middle-refused',
+  'touches-untold',
+  'truncation-across-epochs',
+  'two-acks-suffice',
+  'watch-after-read',
+  'zookeeper-1208',
+  'zookeeper-1277',
+  'zookeeper-1549',
+  'zookeeper-2959',
+  'zookeeper-4394',
+  'zookeeper-4643',
+  'zookeeper-4646',
+  'zookeeper-4712',
+].map((name) => `bugs/${name}`);
+
+test(
+  'every violation of every bug has a few true steps and labels with the requests that it needs, and together they cover all but two invariants',
+  longBecause('it explains a bug for each invariant'),
+  () => {
+    const names = SHIPPED.flatMap(([file]) => /^scenarios\/(bugs\/.*)\.yaml$/.exec(file)?.[1] ?? []);
+    const covered = new Set<string>();
+    const flaws = [...sampleWhere(names, (name) => SAMPLED_BUGS.includes(name)), 'failures/stale-sync'].flatMap((name) => {
+      const scenario = read(name);
+      const result = runToEnd(openRun(scenario));
+      const first = earliestViolation(result);
+      // A later violation is explained only if its invariant is new, which keeps the test short.
+      const wanted = result.properties.flatMap(({ id, violation }) => (violation === first || !covered.has(id) ? (violation ?? []) : []));
+      return wanted.flatMap((violation) => {
+        covered.add(violation.property);
+        const explanation = explain(scenario, {}, violation);
+        const lacksBug = violation === first && name.startsWith('bugs/') && !explanation.steps.some(({ mistake }) => mistake !== undefined);
+        const pictured = violation === first ? [...calloutFlaws(scenario, explanation), ...cardFlaws(scenario, explanation)] : [];
+        const untold = violation === first ? untoldRequestFlaws(scenario, explanation) : [];
+        return [...flawsOf(scenario, explanation), ...pictured, ...untold, ...(lacksBug ? ['no step says what the bug did'] : [])].map(
+          (flaw) => `${name} ${violation.property}: ${flaw}`,
+        );
+      });
     });
-  });
-  expect(flaws).toEqual([]);
-  // The tests of applications' hunts explain I-APP.
-  expect(PROPERTY_IDS.filter((id) => !covered.has(id))).toEqual(['I-CAUSE', 'I-RULE', 'I-SPEC', 'I-WORK', 'I-APP', 'I-TIME', 'I-LEASE']);
-});
+    expect(flaws).toEqual([]);
+    // The tests of applications' hunts explain I-APP.
+    expect(PROPERTY_IDS.filter((id) => !covered.has(id))).toEqual(['I-CAUSE', 'I-RULE', 'I-SPEC', 'I-WORK', 'I-APP', 'I-TIME', 'I-LEASE']);
+  },
+);
 
 test.for([
   ['I-CAUSE', 'zookeeper-2623'],

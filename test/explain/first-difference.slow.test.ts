@@ -5,12 +5,16 @@ import { findFirstDifference } from '../../src/explain/divergence/first-differen
 import { observeDecisionReads } from '../../src/mutations/observe-decisions.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
+import { sampleWhere } from '../support/sample.ts';
 
 const folder = new URL('../../scenarios/bugs/', import.meta.url);
 const bugs = readdirSync(folder).filter((name) => name.endsWith('.yaml'));
 const read = (name: string) => parseScenario(readFileSync(new URL(name, folder), 'utf8'), name);
 
-test.for(bugs)('%s: the first differing event uses a mutated decision and is described in the report', (name) => {
+/** The sample includes a bug in the kernel's decisions, whose effect shows only later. */
+const sampled = sampleWhere(bugs, (name, i) => i % 8 === 0 || name === 'fsync-lies.yaml');
+
+test.for(sampled)('%s: the first differing event uses a mutated decision and is described in the report', (name) => {
   const found = findFirstDifference(read(name));
   if (found === null) throw new Error('no difference');
   const report = differenceReport(found);

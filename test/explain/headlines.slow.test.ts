@@ -9,6 +9,7 @@ import { describeViolation } from '../../src/properties/catalog.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import { zablab } from '../support/command-line.ts';
+import { everyNth, repeats } from '../support/sample.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
 import { makeNameLookup } from '../../src/ensemble/names.ts';
 
@@ -24,8 +25,9 @@ expect: [violates: I-LOSS, violates: I-LOG, violates: I-REC]
 `;
 
 test("a transaction is called missing only if its server hasn't both logged and applied it", () => {
+  const bugs = SHIPPED.filter(([name]) => name.startsWith('scenarios/bugs/'));
   let checked = 0;
-  for (const [file, text] of [...SHIPPED.filter(([name]) => name.startsWith('scenarios/bugs/')), ['stray.yaml', STRAY] as const]) {
+  for (const [file, text] of [...everyNth(bugs, 5), ['stray.yaml', STRAY] as const]) {
     const run = openRun(parseScenario(text, file));
     runToEnd(run, (ensemble) => {
       const { violations, state } = run.monitor.checker;
@@ -42,7 +44,7 @@ test("a transaction is called missing only if its server hasn't both logged and 
       }
     });
   }
-  expect(checked).toBeGreaterThan(20);
+  expect(checked).toBeGreaterThan(repeats(20, 2));
 });
 
 test('explain reaches the violation that a hunt reported, and calls a stray transaction stray', async () => {

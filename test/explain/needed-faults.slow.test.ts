@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { zablab } from '../support/command-line.ts';
-import { repeats } from '../support/sample.ts';
+import { inFullRun } from '../support/sample.ts';
 
 async function explain(head: string, script: readonly string[]) {
   const stdin = `${head}\nscript:\n${script.map((line) => `  - ${line}\n`).join('')}`;
@@ -21,25 +21,27 @@ const CLAUSES: Readonly<Record<string, RegExp>> = {
   wipe: new RegExp(String.raw`s\d's data directory is wiped|directories of ${LIST} are wiped`, 'g'),
 };
 
-test('the steps of a generated loss name each needed fault, and follow the write', async () => {
-  const down = fc.tuple(fc.constantFrom('kill', 'power-loss', 'stop'), fc.constantFrom([], [], ['wait: 300ms']));
-  const plans = fc.constantFrom(3, 5).chain((size) => fc.tuple(fc.array(down, { minLength: size, maxLength: size }), fc.boolean()));
-  await fc.assert(
-    fc.asyncProperty(plans, async ([downs, isInTurn]) => {
-      const stops = downs.map(([verb, pause], i) => [`${verb}: s${i + 1}`, ...pause]);
-      const wipes = downs.map((_, i) => `wipe: s${i + 1}`);
-      const faults = isInTurn ? stops.flatMap((lines, i) => [...lines, wipes[i]!]) : [...stops.flat(), ...wipes];
-      const script = ['until: all serving', 'bob: create /a x', 'wait: 1s', ...faults, 'start: all', 'until: all serving'];
-      const { steps, needed } = await explain(`ensemble: { servers: ${downs.length} }\nclients: [bob]`, script);
-      expect(needed.length).toBeGreaterThan(1);
-      expect(
-        needed.filter(([verb, server]) => !steps.match(CLAUSES[verb]!)?.join().includes(server)),
-        steps,
-      ).toEqual([]);
-      expect(steps).toMatch(/bob creates \/a.*\/a doesn't exist on/);
-    }),
-    { numRuns: repeats(60, 2), endOnFailure: true },
-  );
+inFullRun(() => {
+  test('the steps of a generated loss name each needed fault, and follow the write', async () => {
+    const down = fc.tuple(fc.constantFrom('kill', 'power-loss', 'stop'), fc.constantFrom([], [], ['wait: 300ms']));
+    const plans = fc.constantFrom(3, 5).chain((size) => fc.tuple(fc.array(down, { minLength: size, maxLength: size }), fc.boolean()));
+    await fc.assert(
+      fc.asyncProperty(plans, async ([downs, isInTurn]) => {
+        const stops = downs.map(([verb, pause], i) => [`${verb}: s${i + 1}`, ...pause]);
+        const wipes = downs.map((_, i) => `wipe: s${i + 1}`);
+        const faults = isInTurn ? stops.flatMap((lines, i) => [...lines, wipes[i]!]) : [...stops.flat(), ...wipes];
+        const script = ['until: all serving', 'bob: create /a x', 'wait: 1s', ...faults, 'start: all', 'until: all serving'];
+        const { steps, needed } = await explain(`ensemble: { servers: ${downs.length} }\nclients: [bob]`, script);
+        expect(needed.length).toBeGreaterThan(1);
+        expect(
+          needed.filter(([verb, server]) => !steps.match(CLAUSES[verb]!)?.join().includes(server)),
+          steps,
+        ).toEqual([]);
+        expect(steps).toMatch(/bob creates \/a.*\/a doesn't exist on/);
+      }),
+      { numRuns: 60, endOnFailure: true },
+    );
+  });
 });
 
 test('equal faults share a step, even if each follows its own kill', async () => {
@@ -53,6 +55,7 @@ test('equal faults share a step, even if each follows its own kill', async () =>
     'wait: 3s',
   ]);
   expect(steps).toMatch(/s1, s2, and s3 are killed.* 2\. .*The data directories of s1, s2, and s3 are wiped/);
+  expect(steps).toMatch(/bob creates \/a.*\/a doesn't exist on/);
 });
 
 test("an application's steps have room for more than four needed faults", async () => {

@@ -3,7 +3,8 @@
 import { expect, test } from 'vitest';
 import { readPlantedBugs } from '../../scripts/planted-bugs/planted-bug.ts';
 import { importWithPlantedBugs } from '../../scripts/planted-bugs/switchable-build.ts';
-import { repeats } from '../support/sample.ts';
+import { everyNth, repeats } from '../support/sample.ts';
+import { longBecause } from '../support/long-test.ts';
 import type * as Stories from './minimized-story.ts';
 
 const STALE_INDEX = {
@@ -47,10 +48,10 @@ function countMentions(story: string, request: string): number {
   return [...folded, ...phrases.map((phrase) => story.split(phrase).length - 1)].reduce((sum, count) => sum + count);
 }
 
-test('each request on a znode that the last step names is mentioned', () => {
+test('each request on a znode that the last step names is mentioned', longBecause('it minimizes a run of each sampled bug'), () => {
   const missing: string[] = [];
   let checked = 0;
-  for (const { id, scenario } of readPlantedBugs()) {
+  for (const { id, scenario } of everyNth(readPlantedBugs(), 5)) {
     const story = pathsIn(scenario).length === 0 ? null : tell(id);
     if (story === null) continue;
 
@@ -63,7 +64,7 @@ test('each request on a znode that the last step names is mentioned', () => {
     }
   }
   expect(missing).toEqual([]);
-  expect(checked).toBeGreaterThan(25);
+  expect(checked).toBeGreaterThan(repeats(25, 2));
 });
 
 test.for([

@@ -6,6 +6,7 @@ import { earliestViolation, runToCompletion } from '../../src/explain/run-in-sli
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import { loadPrograms } from '../../src/library/sandbox/load-programs.ts';
+import { everyNth } from '../support/sample.ts';
 
 await loadPrograms('program: app.ts');
 
@@ -23,7 +24,9 @@ const HARMLESS = [
   'pause: s2, until: s2 is paused, resume: s2',
 ];
 
-test.each(HARMLESS.map((lines, i) => [lines, String(i + 1)]))('%s is cleared, and the expiry is named', (lines, seed) => {
+const SEEDED = HARMLESS.map((lines, i) => [lines, String(i + 1)]);
+
+test.each(everyNth(SEEDED, 3))('%s is cleared, and the expiry is named', (lines, seed) => {
   const text = `
 name: t
 clients: [{ name: worker, run: worker, timeout: 30s }]

@@ -24,13 +24,24 @@ import { gradeOf } from '../lab/solutions.ts';
 import { runProgram } from '../programs/run-program.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
+import { longBecause } from '../support/long-test.ts';
+import { sampleOf, sampleWhere } from '../support/sample.ts';
 import { APPLICATION_MISTAKES } from './mistakes/applications.ts';
 import { LOCK_MISTAKES } from './mistakes/locks.ts';
 import { QUEUE_MISTAKES } from './mistakes/work-queue.ts';
 
 const sandbox = await loadSandbox();
 
-function failLock(name: string) {
+/** Several tests look at the same failure, which is computed once. */
+function remembered<T>(fail: (name: string) => T): (name: string) => T {
+  const failures = new Map<string, T>();
+  return (name) => {
+    if (!failures.has(name)) failures.set(name, fail(name));
+    return failures.get(name)!;
+  };
+}
+
+const failLock = remembered((name) => {
   const { run, source } = LOCK_MISTAKES[name]!;
   const submission = openSubmission(LOCK_LAB, source, sandbox.open(source, 'lock.ts'));
   const grounds = [...FIXED_SCENARIOS, ...sweepRequests(submission)].filter((ground) => typeof ground === 'function');
@@ -42,16 +53,16 @@ function failLock(name: string) {
     }
   }
   throw new Error(`no run fails with "${name}"`);
-}
+});
 
-function failQueue(name: string) {
+const failQueue = remembered((name) => {
   const { run, source } = QUEUE_MISTAKES[name]!;
   const lab = requireLab('5', 'test');
   if (!isApplicationLab(lab)) throw new Error('lab 5 is an application');
   const [file, text] = Object.entries(lab.files).find(([each]) => each.startsWith(run))!;
   const scenario = embedApplication(lab, { file, text }, source);
   return { scenario, steps: runToCompletion(findFailure(lab, { file, text: scenario })!.explain!()) };
-}
+});
 
 function failApplication(source: string, scenario: object) {
   const { run, result } = runProgram(source, scenario);
@@ -71,15 +82,35 @@ test.for(Object.entries(LOCK_MISTAKES))('a lock that %s', ([name, { tells, innoc
   expectTold(failLock(name).steps, tells, innocent);
 });
 
-test.for(Object.entries(QUEUE_MISTAKES))('a work queue that %s', ([name, { tells, order, innocent }]) => {
-  const { steps } = failQueue(name);
-  expectTold(steps, tells, innocent);
-  const others = titlesOf(steps)
-    .join()
-    .match(/order-\d+|reports role/g)
-    ?.filter((each) => order !== undefined && each !== order);
-  expect(others ?? []).toEqual([]);
-});
+/** Lab 5's runs are slow, so CI leaves out these mistakes, each of which fails in the same scenario as one that it keeps. */
+const SIMILAR_MISTAKES = new Set([
+  'queues a repeated order again',
+  'makes its claims persistent',
+  'records an order before it queues it',
+  'takes a lost request for a success',
+  'answers before its write has a result',
+  'deletes the record when it books',
+  'sets the balance at any version',
+  "doesn't recognize its own claim",
+  'lets a conflict escape',
+  'waits for a change although there are jobs',
+  'tries each job only once',
+  'joins the balance and the price as text',
+]);
+
+test.for(sampleWhere(Object.entries(QUEUE_MISTAKES), ([name]) => !SIMILAR_MISTAKES.has(name)))(
+  'a work queue that %s',
+  longBecause('a queue that gets stuck runs until its deadline'),
+  ([name, { tells, order, innocent }]) => {
+    const { steps } = failQueue(name);
+    expectTold(steps, tells, innocent);
+    const others = titlesOf(steps)
+      .join()
+      .match(/order-\d+|reports role/g)
+      ?.filter((each) => order !== undefined && each !== order);
+    expect(others ?? []).toEqual([]);
+  },
+);
 
 test.for(Object.entries(APPLICATION_MISTAKES))('%s', ([, { source, scenario, tells, innocent }]) => {
   const { steps } = failApplication(source, scenario);
@@ -108,12 +139,14 @@ test.for([0, 1, 2, 3])('whichever letter the fault hits is the one that is follo
   expect(marks.filter(({ on }) => on === 'znode')).toMatchObject([{ path: `/outbox/m000000000${skip}` }]);
 });
 
-test.for([
-  ['a violation', () => failLock('checks and then sets')],
-  ['a failed line', () => failLock('ignores a failed delete')],
+const KINDS_OF_FAILURE = [
   ['an error', () => failLock('drops an error')],
+  ['a failed line', () => failLock('ignores a failed delete')],
+  ['a violation', () => failLock('checks and then sets')],
   ["an application's failed line", () => failQueue('makes its claims persistent')],
-] as const)("explain tells the grade's steps for %s", async ([, fail]) => {
+] as const;
+
+test.for(sampleOf(KINDS_OF_FAILURE, 2))("explain tells the grade's steps for %s", async ([, fail]) => {
   const { scenario, steps } = fail();
   const file = join(newFolder(), 'run.yaml');
   writeFileSync(file, scenario);
@@ -122,12 +155,16 @@ test.for([
   expect(out).not.toContain('hits the bug');
 });
 
-test("the workbench tells the grade's steps, and its picture shows the harmed item in place of the latest one", () => {
-  const { scenario, steps } = failQueue('names jobs after their orders, and keeps no record');
-  const { explanation, stages } = explainFile(scenario)!;
-  expect(titlesOf(explanation.steps)).toEqual(titlesOf(steps));
-  expect(stages.at(-1)?.application?.znodes.flatMap((row) => (row?.kind === 'deleted' ? row.path : []))).toEqual(['/queue/order-3']);
-});
+test(
+  "the workbench tells the grade's steps, and its picture shows the harmed item in place of the latest one",
+  longBecause('it replays a run of lab 5 without each fault'),
+  () => {
+    const { scenario, steps } = failQueue('names jobs after their orders, and keeps no record');
+    const { explanation, stages } = explainFile(scenario)!;
+    expect(titlesOf(explanation.steps)).toEqual(titlesOf(steps));
+    expect(stages.at(-1)?.application?.znodes.flatMap((row) => (row?.kind === 'deleted' ? row.path : []))).toEqual(['/queue/order-3']);
+  },
+);
 
 test("the workbench tells the grade's steps for an error in a lock", () => {
   const { scenario, steps } = failLock('drops an error');
@@ -136,11 +173,13 @@ test("the workbench tells the grade's steps for an error in a lock", () => {
   expect(listFunctionErrorSteps(session)).toEqual(steps);
 });
 
-test.for([
+const REPLAYED_MISTAKES = [
   'a mailer sends before it removes the letter',
   'two allocators hand out the same number',
   'a leader ignores the end of its session',
-])("the replays don't change a grade's steps: %s", (name) => {
+];
+
+test.for(sampleOf(REPLAYED_MISTAKES, 2))("the replays don't change a grade's steps: %s", (name) => {
   const { source, scenario } = APPLICATION_MISTAKES[name]!;
   const { run, result } = runProgram(source, scenario);
   const failure = [run.scenario, {}, earliestViolation(result)!] as const;

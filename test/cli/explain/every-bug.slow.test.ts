@@ -14,7 +14,7 @@ const SHIPPED = listBuiltInScenarios();
 
 const SHOWN = MUTATIONS.filter((bug) => SHIPPED.includes(bugScenarioId(bug))).map(({ id }) => id);
 
-test.for(everyNth(SHOWN, 3))('%s replays, and its explanation fits one screen without internal state', async (id) => {
+test.for(everyNth(SHOWN, 15))('%s replays, and its explanation fits one screen without internal state', async (id) => {
   expect(await zablab(['replay', id, '--quiet'])).toMatchObject({ code: 0, out: expect.stringMatching(/^Reproduced .*\n$/) });
   const text = stripVTControlCharacters((await zablab(['explain', id], { isTerminal: true, columns: COLUMNS })).out);
   const lines = text.trimEnd().split('\n');

@@ -8,7 +8,7 @@ import { exploreJson } from '../../../src/cli/explain/explore-json.ts';
 import { readLink } from '../../../src/cli/io/link.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
-import { repeats } from '../../support/sample.ts';
+import { repeats, sampleOf } from '../../support/sample.ts';
 import { listAllowedResults, type Step } from '../../support/visible-results.ts';
 
 async function explore(scenario: string, ...flags: string[]) {
@@ -58,7 +58,7 @@ test("an independent model of ZooKeeper's guarantees allows every result of gene
   const read = fc.tuple(fc.constantFrom('get', 'get -w', 'sync'), path).map((words) => words.join(' '));
   const write = (value: string) => fc.tuple(fc.constantFrom('set', 'set -v 0'), path).map((words) => `${words.join(' ')} ${value}`);
   const scripts = fc.tuple(write('a'), fc.boolean(), fc.oneof(read, read, write('b')), read, fc.boolean());
-  for (const [first, waits, second, third, isAlices] of fc.sample(fc.noBias(scripts), repeats(40, 4))) {
+  for (const [first, waits, second, third, isAlices] of fc.sample(fc.noBias(scripts), repeats(40, 1))) {
     const steps: Step[] = [
       { client: 'alice', request: first },
       ...(waits ? [{ idle: 'alice' }] : []),
@@ -72,12 +72,15 @@ test("an independent model of ZooKeeper's guarantees allows every result of gene
   }
 });
 
-test.for(['1', '4'])('the list is the same wherever seed %s connects the clients, and says where a result can happen', async (seed) => {
-  const { texts, rows, assumptions } = await explore(scenarioOf(READ_AFTER), '--seed', seed);
-  expect(texts).toEqual([expect.stringContaining('→ "0"'), expect.stringContaining('→ "1"')]);
-  expect(rows.map(({ placement }) => placement)).toEqual([expect.stringMatching(/bob on s\d \(follower\)/), null]);
-  expect(assumptions.at(-1)).toContain('5 placements');
-});
+test.for(sampleOf(['4', '1'], 1))(
+  'the list is the same wherever seed %s connects the clients, and says where a result can happen',
+  async (seed) => {
+    const { texts, rows, assumptions } = await explore(scenarioOf(READ_AFTER), '--seed', seed);
+    expect(texts).toEqual([expect.stringContaining('→ "0"'), expect.stringContaining('→ "1"')]);
+    expect(rows.map(({ placement }) => placement)).toEqual([expect.stringMatching(/bob on s\d \(follower\)/), null]);
+    expect(assumptions.at(-1)).toContain('5 placements');
+  },
+);
 
 test("the list waits for clients that the script doesn't, and results that miss an expectation are marked", async () => {
   const script = [{ until: 'all serving' }, { alice: 'create /x a' }, { bob: 'get /x', expect: 'a' }];

@@ -61,10 +61,17 @@ test.for<[wanted: string, best: string, said: string]>([
   ['two clients hold the same lock after the leader was restarted 3.6.3', 'lock-without-fencing', 'lock'],
   ['accepted epoch less than current epoch', 'ZOOKEEPER-2307', 'accepted epoch'],
   ['unable to load database on disk accepted epoch less than current epoch', 'ZOOKEEPER-2307', 'Unable to load database on disk'],
-])('searching for %s ranks the best hit first and says why it matched', async ([wanted, best, said]) => {
+])('searching for %s ranks the best hit first and says why it matched', ([wanted, best, said]) => {
+  const [hit] = searchDocuments(finder, wanted);
+  expect(hit?.entry.key).toBe(best);
+  expect(hit?.why.map((why) => why.said)).toContain(said);
+});
+
+test("the command's JSON has the best hit first, with why it matched", async () => {
+  const wanted = 'unable to load database on disk accepted epoch less than current epoch';
   const { hits = [] } = listJson.parse(JSON.parse((await zablab(['list', '--search', wanted, '--json'])).out));
-  expect(hits[0]?.id).toBe(best);
-  expect(hits[0]?.why.map((why) => why.said)).toContain(said);
+  expect(hits[0]?.id).toBe('ZOOKEEPER-2307');
+  expect(hits[0]?.why.map((why) => why.said)).toContain('Unable to load database on disk');
 });
 
 test('searching with a release number omits bugs that the release does not have', async () => {
