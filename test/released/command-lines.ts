@@ -15,7 +15,7 @@ export interface CommandResult {
 
 const CONFIGS = ['zoo.cfg', 'refused.cfg', 'missing-dynamic.cfg', 'remote-dynamic.cfg', 'mirror.yml', 'own-command.yml'];
 
-/** They run in a copy of test/kept. */
+/** Each runs in a copy of the files and folders of test/kept that it names. */
 export const COMMAND_LINES: readonly string[] = [
   'run failures/leader-crash --json --trace out/trace.ndjson',
   'run failures/leader-crash --until 1ms --json',
@@ -59,32 +59,38 @@ export const COMMAND_LINES: readonly string[] = [
   'work --jobs 1',
 ];
 
-export async function runCommandLine(checkout: string, line: string): Promise<CommandResult> {
+/** Runs Zablab with these arguments in that directory. */
+export type CommandRunner = (argv: readonly string[], cwd: string) => Promise<{ status: number | null; stdout: string }>;
+
+/** Runs a line with the checkout's launcher, unless it's given another way to run it. */
+export async function runCommandLine(checkout: string, line: string, runner?: CommandRunner): Promise<CommandResult> {
   const launcher = resolve(checkout, 'src/cli/zablab.mjs');
   const cwd = mkdtempSync(join(tmpdir(), 'zablab-released-'));
-  const run = (...more: string[]): CommandResult => {
-    const { status, stdout } = spawnSync(process.execPath, [launcher, ...line.split(' '), ...more], { cwd, encoding: 'utf8' });
+  const run = async (...more: string[]): Promise<CommandResult> => {
+    const argv = [...line.split(' '), ...more];
+    const { status, stdout } = (await runner?.(argv, cwd)) ?? spawnSync(process.execPath, [launcher, ...argv], { cwd, encoding: 'utf8' });
     const printed = line.includes('--json') ? { 'stdout.json': stdout.replaceAll(cwd, '.') } : {};
     return { line, code: status, outputs: { ...printed, ...readOutputs(join(cwd, 'out')) } };
   };
   try {
-    cpSync('test/kept', cwd, { recursive: true });
+    const inputs = readdirSync('test/kept').filter((name) => line.includes(` ${name}`));
+    for (const name of inputs) cpSync(join('test/kept', name), join(cwd, name), { recursive: true });
     cpSync('test/serverlog/samples/wiped-server', join(cwd, 'logs'), { recursive: true });
     mkdirSync(join(cwd, 'out'));
-    return line.startsWith('fault') ? await whileServing(launcher, (address) => run('--control', address)) : run();
+    return await (line.startsWith('fault') ? whileServing(launcher, (address) => run('--control', address)) : run());
   } finally {
     rmSync(cwd, { recursive: true, force: true });
   }
 }
 
-async function whileServing(launcher: string, run: (address: string) => CommandResult): Promise<CommandResult> {
+async function whileServing(launcher: string, run: (address: string) => Promise<CommandResult>): Promise<CommandResult> {
   const server = spawn(process.execPath, [launcher, 'serve', '--port', '0', '--control-port', '0', '--quiet']);
   const exited = once(server, 'exit');
   try {
     const opening = String(await Promise.race([once(server.stdout, 'data'), exited]));
     const address = /control (\S+)\)/.exec(opening)?.[1];
     if (address === undefined) throw new Error(`serve didn't print its control address: ${opening}`);
-    return run(address);
+    return await run(address);
   } finally {
     server.kill();
     await exited;

@@ -1,13 +1,32 @@
 import { expect, test } from 'vitest';
 import { skipPacking } from '../lab/skip-packing.ts';
+import { zablab } from '../support/command-line.ts';
+import { longBecause } from '../support/long-test.ts';
+import { IS_FULL_RUN } from '../support/sample.ts';
 import { findBreaks, readKeptAnswers } from './breaks.ts';
-import { runCommandLine } from './command-lines.ts';
+import { runCommandLine, type CommandRunner } from './command-lines.ts';
+
+/** An experiment's runs need the built command's worker threads. */
+const NEEDS_PROCESS = /^run \S*experiment/;
+
+const runInThisProcess: CommandRunner = async (argv, cwd) => {
+  const before = process.cwd();
+  process.chdir(cwd);
+  try {
+    const { code, out } = await zablab(argv);
+    return { status: code, stdout: out };
+  } finally {
+    process.chdir(before);
+  }
+};
 
 test.for(readKeptAnswers().filter(([line]) => !line.includes('--real')))(
   '%s answers as it did in every release',
+  longBecause("a released command line can't be given a smaller input"),
   async ([line, answers]) => {
     if (line.startsWith('lab start')) skipPacking();
-    const now = await runCommandLine('.', line);
+    const isSpawned = IS_FULL_RUN || NEEDS_PROCESS.test(line);
+    const now = await runCommandLine('.', line, isSpawned ? undefined : runInThisProcess);
     expect(answers.flatMap((kept) => findBreaks(kept, now))).toEqual([]);
   },
 );
