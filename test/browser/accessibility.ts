@@ -3,23 +3,30 @@
 import { readFileSync } from 'node:fs';
 import type axe from 'axe-core';
 import type { Page } from 'playwright-core';
+import { IS_FULL_RUN } from '../support/sample.ts';
 
 const SOURCE = readFileSync('node_modules/axe-core/axe.min.js', 'utf8');
 
 /**
  * Returns one line for each violation of these rules, by default all, in the whole page or in the part that the selector matches. Waits until that
- * part is there.
+ * part is there. Contrast takes most of a whole page's scan, so outside the full run, such a scan checks it only if `rules` names it.
  */
 export async function accessibilityViolations(page: Page, part: string | null = null, rules: string[] | null = null): Promise<string[]> {
   if (part !== null) await page.locator(part).first().waitFor({ state: 'attached' });
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(SOURCE);
+
+  const skipsContrast = !IS_FULL_RUN && part === null && rules === null;
+  const options: axe.RunOptions = {
+    resultTypes: ['violations'],
+    ...(rules === null ? {} : { runOnly: rules }),
+    ...(skipsContrast ? { rules: { 'color-contrast': { enabled: false } } } : {}),
+  };
   const { violations } = await page.evaluate(
-    ([selector, wanted]) => {
+    ([selector, chosen]) => {
       const context = selector === null ? document : { include: [[selector]] };
-      const options = { resultTypes: ['violations' as const], ...(wanted === null ? {} : { runOnly: wanted }) };
-      return (globalThis as unknown as { readonly axe: typeof axe }).axe.run(context, options);
+      return (globalThis as unknown as { readonly axe: typeof axe }).axe.run(context, chosen);
     },
-    [part, rules] as const,
+    [part, options] as const,
   );
   return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`);
 }

@@ -10,18 +10,23 @@ import { LINK_MENU_TEXT } from '../../web/text/network.ts';
 import { clicksOf } from '../../web/worker/branches.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { activeBranch } from '../../web/worker/session.ts';
+import { sampleWhere } from '../support/sample.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
 import { suite } from '../support/suites.ts';
 import { playStep } from '../web/lesson-player.ts';
 import { findChromium } from './chromium.ts';
+import { PLAYS } from './long-reasons.ts';
 import { eventOf, region, skipStills, workbench } from './workbench.ts';
-import { everyNth } from '../support/sample.ts';
 
 const CHALLENGES = SHIPPED.filter(([file]) => file.startsWith('scenarios/lessons/')).flatMap(([file, text]) => {
   const beats = parseScenario(text, file).document.beats!;
   const id = file.replace(/^scenarios\/|\.yaml$/g, '');
   return beats.flatMap(({ goal }, i) => (goal === undefined ? [] : [{ id, file, text, step: i + 1, beats: beats.slice(0, i + 1) }]));
 });
+
+/** These lessons' solutions use the links' menus and the console. */
+const SAMPLED_LESSONS = ['lessons/02-one-two-done', 'lessons/counting-guests'];
+const SAMPLE = sampleWhere(CHALLENGES, ({ id }) => SAMPLED_LESSONS.includes(id));
 
 const MENU_ITEMS = new Map<string, { label: string }>([
   ['kill', SERVER_ACTIONS.kill],
@@ -111,7 +116,7 @@ async function wait(page: Page, seconds: number): Promise<void> {
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
 
-  test.for(everyNth(CHALLENGES, 2, 1))("step $step of $id is solved with the page's controls", async (challenge) => {
+  test.for(SAMPLE)("step $step of $id is solved with the page's controls", PLAYS, async (challenge) => {
     const { id, step } = challenge;
     const page = await bench.openFast(`#s=${id}&lesson=${toStoredStep(id, step)}`, { reducedMotion: 'reduce' });
     await region(page, GUIDE_TEXT.title)

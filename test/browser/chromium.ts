@@ -77,8 +77,8 @@ const ARGS = [
   '--disable-sync',
 ];
 
-/** A test's page closes before the optimizing compiler and the collector's threads pay off. */
-const SHORT_LIVED = '--js-flags=--no-turbofan --single-threaded-gc --min-semi-space-size=32';
+/** A test's page closes before the collector's threads pay off, or optimizing any but its hottest functions. */
+const SHORT_LIVED = '--js-flags=--no-turbofan --invocation-count-for-maglev=5000 --single-threaded-gc --min-semi-space-size=32';
 
 /** Starts the browser with a profile in this folder. Only a profile on disk keeps the compiled scripts of workers between page loads. */
 export function launchProfile(executablePath: string, folder: string): Promise<BrowserContext> {

@@ -5,9 +5,11 @@ import { expect, test } from 'vitest';
 import { lessonAddress } from '../../web/store/lesson-address.ts';
 import { GUIDE_TEXT } from '../../web/text/guide.ts';
 import { solutionOf } from '../lab/solutions.ts';
+import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
+import { INTERACTS } from './long-reasons.ts';
 import { dropText, region, skipStills, workbench } from './workbench.ts';
 
 const link = (page: Page, name: string): Locator => page.getByRole('link', { name, exact: true }).first();
@@ -38,93 +40,95 @@ suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
   const open = (fragment: string): Promise<Page> => bench.open(fragment, { reducedMotion: 'reduce' });
 
-  test('the suggestions lead from lesson 1 through labs 0 and 1, and the place and the best code are kept', async () => {
-    const page = await open('#learn');
-    await link(page, 'Start lesson 1').click();
-    for (const number of [1, 2, 3]) {
-      await playLesson(page, number);
-      await link(page, number === 3 ? 'Start lab 0' : 'Next lesson').click();
-    }
-    await write(page, solutionOf('happen'));
-    await comeBack(page);
-    await link(page, 'Continue lab 0').click();
-    await press(page, 'Grade');
-    await link(page, 'Continue to lesson 4').click();
+  inFullRun(() => {
+    test('the suggestions lead from lesson 1 through labs 0 and 1, and the place and the best code are kept', async () => {
+      const page = await open('#learn');
+      await link(page, 'Start lesson 1').click();
+      for (const number of [1, 2, 3]) {
+        await playLesson(page, number);
+        await link(page, number === 3 ? 'Start lab 0' : 'Next lesson').click();
+      }
+      await write(page, solutionOf('happen'));
+      await comeBack(page);
+      await link(page, 'Continue lab 0').click();
+      await press(page, 'Grade');
+      await link(page, 'Continue to lesson 4').click();
 
-    await playLesson(page, 4);
-    await page.getByText('Lab 1: Leader election and quorums').waitFor();
-    expect(await link(page, 'Skip the lab').getAttribute('href')).toBe('#s=lessons/05-two-crowns');
-    await link(page, 'Start lab 1').click();
-    expect(await link(page, 'Who becomes the leader?').getAttribute('href')).toBe('#s=lessons/04-who-gets-the-crown');
-    await write(page, `// my best\n${solutionOf('vote')}`);
-    await press(page, 'Grade');
-    await link(page, 'Continue to lesson 5').waitFor();
-    await write(page, '// worse');
-    await page.getByText('100 of 100 points before your latest changes').waitFor();
-    await link(page, 'All labs').click();
-    await page.getByRole('link', { name: /Leader election.*✓ 100 of 100/ }).waitFor();
-    await page.getByRole('link', { name: 'An exactly-once work queue' }).click();
+      await playLesson(page, 4);
+      await page.getByText('Lab 1: Leader election and quorums').waitFor();
+      expect(await link(page, 'Skip the lab').getAttribute('href')).toBe('#s=lessons/05-two-crowns');
+      await link(page, 'Start lab 1').click();
+      expect(await link(page, 'Who becomes the leader?').getAttribute('href')).toBe('#s=lessons/04-who-gets-the-crown');
+      await write(page, `// my best\n${solutionOf('vote')}`);
+      await press(page, 'Grade');
+      await link(page, 'Continue to lesson 5').waitFor();
+      await write(page, '// worse');
+      await page.getByText('100 of 100 points before your latest changes').waitFor();
+      await link(page, 'All labs').click();
+      await page.getByRole('link', { name: /Leader election.*✓ 100 of 100/ }).waitFor();
+      await page.getByRole('link', { name: 'An exactly-once work queue' }).click();
 
-    await comeBack(page);
-    await link(page, 'Start lesson 5').waitFor();
-    expect(await page.getByText('✓ 100 of 100').count()).toBe(2);
-    expect(await page.getByText('Challenge to solve').count()).toBe(4);
-    await page.getByRole('link', { name: /^Lab 1/ }).click();
-    await press(page, 'Restore that code');
-    await page.getByText('// my best').waitFor();
-    await press(page, 'Other versions');
-    await page.getByRole('menuitem', { name: /worse/ }).waitFor();
-    expect(bench.problems).toEqual([]);
+      await comeBack(page);
+      await link(page, 'Start lesson 5').waitFor();
+      expect(await page.getByText('✓ 100 of 100').count()).toBe(2);
+      expect(await page.getByText('Challenge to solve').count()).toBe(4);
+      await page.getByRole('link', { name: /^Lab 1/ }).click();
+      await press(page, 'Restore that code');
+      await page.getByText('// my best').waitFor();
+      await press(page, 'Other versions');
+      await page.getByRole('menuitem', { name: /worse/ }).waitFor();
+      expect(bench.problems).toEqual([]);
+    });
+
+    test("a syntax error is marked before grading, and the report's place leads to its line", async () => {
+      const page = await open('#labs=sync');
+      await write(page, '// one\nconst x = ;\n// three');
+      await page.locator('.cm-mistake', { hasText: 'syntax error' }).waitFor();
+      await press(page, 'Grade');
+      await press(page, /^sync\.ts:2:/);
+      await page.keyboard.insertText('1');
+      await page.locator('.cm-activeLine', { hasText: 'const x = 1;' }).waitFor();
+      await page.locator('.cm-mistake').waitFor({ state: 'detached' });
+
+      await link(page, 'All labs').click();
+      await page.getByRole('link', { name: 'Partitions and stale reads' }).click();
+      await write(page, 'a: [');
+      await page.locator('.cm-mistake').waitFor();
+      expect(bench.problems).toEqual([]);
+    });
+
+    test("lab 0's scenarios can be read, and both its runs and the home page lead back to it", async () => {
+      const page = await open('#labs=happen');
+      await press(page, 'Scenarios');
+      await page.getByRole('menuitem', { name: /^public-4/ }).click();
+      await page
+        .getByRole('textbox', { name: /^public-4/ })
+        .getByText('Your lines begin here')
+        .waitFor();
+
+      await press(page, /^Run$/);
+      await page.getByRole('menuitem', { name: 'Two leaders at once' }).click();
+      await link(page, 'Back to the lab').click();
+      await region(page, 'Handout').waitFor();
+
+      await page.goto(page.url().replace(/#.*/, ''));
+      await link(page, 'Continue the course').click();
+      await link(page, 'Continue lab 0').waitFor();
+      expect(bench.problems).toEqual([]);
+    });
+
+    test("lab 5's other files can be read, but not edited", async () => {
+      const page = await open('#labs=repair');
+      await press(page, 'shop.ts');
+      await page.getByRole('textbox', { name: 'shop.ts' }).getByText("'./session.ts'").waitFor();
+      await press(page, 'session.ts');
+      expect(await page.getByRole('textbox', { name: 'session.ts' }).getAttribute('aria-readonly')).toBe('true');
+      expect(await accessibilityViolations(page)).toEqual([]);
+      expect(bench.problems).toEqual([]);
+    });
   });
 
-  test("a syntax error is marked before grading, and the report's place leads to its line", async () => {
-    const page = await open('#labs=sync');
-    await write(page, '// one\nconst x = ;\n// three');
-    await page.locator('.cm-mistake', { hasText: 'syntax error' }).waitFor();
-    await press(page, 'Grade');
-    await press(page, /^sync\.ts:2:/);
-    await page.keyboard.insertText('1');
-    await page.locator('.cm-activeLine', { hasText: 'const x = 1;' }).waitFor();
-    await page.locator('.cm-mistake').waitFor({ state: 'detached' });
-
-    await link(page, 'All labs').click();
-    await page.getByRole('link', { name: 'Partitions and stale reads' }).click();
-    await write(page, 'a: [');
-    await page.locator('.cm-mistake').waitFor();
-    expect(bench.problems).toEqual([]);
-  });
-
-  test("lab 0's scenarios can be read, and both its runs and the home page lead back to it", async () => {
-    const page = await open('#labs=happen');
-    await press(page, 'Scenarios');
-    await page.getByRole('menuitem', { name: /^public-4/ }).click();
-    await page
-      .getByRole('textbox', { name: /^public-4/ })
-      .getByText('Your lines begin here')
-      .waitFor();
-
-    await press(page, /^Run$/);
-    await page.getByRole('menuitem', { name: 'Two leaders at once' }).click();
-    await link(page, 'Back to the lab').click();
-    await region(page, 'Handout').waitFor();
-
-    await page.goto(page.url().replace(/#.*/, ''));
-    await link(page, 'Continue the course').click();
-    await link(page, 'Continue lab 0').waitFor();
-    expect(bench.problems).toEqual([]);
-  });
-
-  test("lab 5's other files can be read, but not edited", async () => {
-    const page = await open('#labs=repair');
-    await press(page, 'shop.ts');
-    await page.getByRole('textbox', { name: 'shop.ts' }).getByText("'./session.ts'").waitFor();
-    await press(page, 'session.ts');
-    expect(await page.getByRole('textbox', { name: 'session.ts' }).getAttribute('aria-readonly')).toBe('true');
-    expect(await accessibilityViolations(page)).toEqual([]);
-    expect(bench.problems).toEqual([]);
-  });
-
-  test("a failed reconfiguration's notice appears only with its run, until one succeeds", async () => {
+  test("a failed reconfiguration's notice appears only with its run, until one succeeds", INTERACTS, async () => {
     const page = await open(lessonAddress('lessons/a-cafe-in-every-city', 7));
     const notice = region(page, 'Notices').getByText('numeric IDs');
     const enter = async (command: string): Promise<void> => {
@@ -146,7 +150,7 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => page.locator('.notice').count()).toBe(0);
   });
 
-  test('"This attempt is over" goes away with the attempt', async () => {
+  test('"This attempt is over" goes away with the attempt', INTERACTS, async () => {
     const page = await open(lessonAddress('lessons/on-two-disks', 9));
     const choose = async (server: string, item: RegExp): Promise<void> => {
       await page.locator(`.lesson-stage [data-name="${server}"]`).getByRole('button').press('Enter');
@@ -163,15 +167,17 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => page.locator('.notice').count()).toBe(0);
   });
 
-  test("Protocol shows a follower saving the leader's history under Synchronization", async () => {
-    const page = await open(lessonAddress('lessons/on-two-disks', 3));
-    await skipStills(page);
-    await page.getByRole('button', { name: 'The history' }).waitFor();
-    // The pane's rules would answer the question.
-    expect(await page.locator('.lesson-panes').count()).toBe(0);
-    await press(page, 'The history');
-    await page.getByText(GUIDE_TEXT.right).waitFor();
-    const phases = page.locator('.protocol-rules > div', { has: page.locator('[aria-current=true]', { hasText: 'accept' }) });
-    await expect.poll(() => phases.locator('dt').allTextContents()).toEqual(['Synchronization']);
+  inFullRun(() => {
+    test("Protocol shows a follower saving the leader's history under Synchronization", async () => {
+      const page = await open(lessonAddress('lessons/on-two-disks', 3));
+      await skipStills(page);
+      await page.getByRole('button', { name: 'The history' }).waitFor();
+      // The pane's rules would answer the question.
+      expect(await page.locator('.lesson-panes').count()).toBe(0);
+      await press(page, 'The history');
+      await page.getByText(GUIDE_TEXT.right).waitFor();
+      const phases = page.locator('.protocol-rules > div', { has: page.locator('[aria-current=true]', { hasText: 'accept' }) });
+      await expect.poll(() => phases.locator('dt').allTextContents()).toEqual(['Synchronization']);
+    });
   });
 });

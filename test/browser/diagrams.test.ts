@@ -3,8 +3,10 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
+import { INTERACTS } from './long-reasons.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { dropText, eventOf, runCommand, saveScreenshot, openPanel, titled, showLanes, workbench } from './workbench.ts';
 
@@ -25,7 +27,7 @@ suite('browser', findChromium(), (chromium) => {
     page.waitForFunction((before) => Number(document.querySelector('.page')?.getAttribute('data-event')) !== before, from);
   const described = (page: Page, words: RegExp): Promise<void> => page.locator('p.messages-line').getByText(words).waitFor();
 
-  test('the sequence chart steps through a write by key, click, or button', async () => {
+  test('the sequence chart steps through a write by key, click, or button', INTERACTS, async () => {
     const page = await openAt(460, 'failures/leader-crash');
     await openPanel(page, 'Messages');
     const chart = page.locator('.sequence');
@@ -41,52 +43,54 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test("the card and Story's phases open a takeover, which fits a laptop, and Share saves it whole", async () => {
-    const page = await openAt(800, 'basics/live-ensemble', { viewport: { width: 1366, height: 650 } });
-    await runCommand(page, 'kill: leader', /kill: leader/);
-    await runCommand(page, '12s', /12/);
-    await page.getByRole('button', { name: /The servers elected/ }).click();
-    await page.getByRole('heading', { name: 's1 takes over from s3' }).waitFor();
-    await page.getByRole('treeitem', { name: /LEADERINFO/ }).click();
-    await openPanel(page, 'Logs');
-    await page.getByRole('button', { name: 'Discovery', exact: true }).click();
-    await page.getByRole('treeitem', { name: /LEADERINFO/, selected: true }).waitFor();
-    expect(await page.locator('.sequence-rows').evaluate((list) => list.scrollHeight - list.clientHeight)).toBe(0);
-    expect(await accessibilityViolations(page, '.sequence, .election-phases')).toEqual([]);
+  inFullRun(() => {
+    test("the card and Story's phases open a takeover, which fits a laptop, and Share saves it whole", async () => {
+      const page = await openAt(800, 'basics/live-ensemble', { viewport: { width: 1366, height: 650 } });
+      await runCommand(page, 'kill: leader', /kill: leader/);
+      await runCommand(page, '12s', /12/);
+      await page.getByRole('button', { name: /The servers elected/ }).click();
+      await page.getByRole('heading', { name: 's1 takes over from s3' }).waitFor();
+      await page.getByRole('treeitem', { name: /LEADERINFO/ }).click();
+      await openPanel(page, 'Logs');
+      await page.getByRole('button', { name: 'Discovery', exact: true }).click();
+      await page.getByRole('treeitem', { name: /LEADERINFO/, selected: true }).waitFor();
+      expect(await page.locator('.sequence-rows').evaluate((list) => list.scrollHeight - list.clientHeight)).toBe(0);
+      expect(await accessibilityViolations(page, '.sequence, .election-phases')).toEqual([]);
 
-    await page.locator('.sequence h3').evaluate((title) => title.append('\u0001'));
-    await page.getByRole('button', { name: 'Share', exact: true }).click();
-    const download = page.waitForEvent('download');
-    await page.getByRole('button', { name: 'SVG', exact: true }).click();
-    const svg = readFileSync(await (await download).path(), 'utf8');
-    // The workbench's own policy forbids the file's inline styles.
-    const elsewhere = await blank();
-    const saved = await elsewhere.evaluate(
-      (text) => new DOMParser().parseFromString(text, 'image/svg+xml').querySelector('[data-saving]')?.textContent,
-      svg,
-    );
-    expect(saved).toMatch(/from s3\uFFFD.*UPTODATE/);
-    expect(problems).toEqual([]);
+      await page.locator('.sequence h3').evaluate((title) => title.append('\u0001'));
+      await page.getByRole('button', { name: 'Share', exact: true }).click();
+      const download = page.waitForEvent('download');
+      await page.getByRole('button', { name: 'SVG', exact: true }).click();
+      const svg = readFileSync(await (await download).path(), 'utf8');
+      // The workbench's own policy forbids the file's inline styles.
+      const elsewhere = await blank();
+      const saved = await elsewhere.evaluate(
+        (text) => new DOMParser().parseFromString(text, 'image/svg+xml').querySelector('[data-saving]')?.textContent,
+        svg,
+      );
+      expect(saved).toMatch(/from s3\uFFFD.*UPTODATE/);
+      expect(problems).toEqual([]);
+    });
+
+    test("a write's arrows are labeled at the default height, and a long wait is marked", async () => {
+      const page = await openAt(5);
+      await dropText(page, SLOW_LINKS);
+      await page.getByRole('button', { name: 'Pause', exact: true }).click();
+      await titled(page, 'Slow links').waitFor();
+      await expect
+        .poll(async () => Number(await page.getByRole('slider', { name: 'Event', exact: true }).getAttribute('max')))
+        .toBeGreaterThan(300);
+      await page.getByRole('slider', { name: 'Event', exact: true }).press('End');
+      await openPanel(page, 'Messages');
+      await page
+        .getByRole('treeitem', { name: /^3 s until .* \(slow link\)/ })
+        .first()
+        .waitFor();
+      expect(await page.locator('.sequence-words b').allTextContents()).toEqual(expect.arrayContaining(['PROPOSAL', 'ACK', 'COMMIT']));
+    });
   });
 
-  test("a write's arrows are labeled at the default height, and a long wait is marked", async () => {
-    const page = await openAt(5);
-    await dropText(page, SLOW_LINKS);
-    await page.getByRole('button', { name: 'Pause', exact: true }).click();
-    await titled(page, 'Slow links').waitFor();
-    await expect
-      .poll(async () => Number(await page.getByRole('slider', { name: 'Event', exact: true }).getAttribute('max')))
-      .toBeGreaterThan(300);
-    await page.getByRole('slider', { name: 'Event', exact: true }).press('End');
-    await openPanel(page, 'Messages');
-    await page
-      .getByRole('treeitem', { name: /^3 s until .* \(slow link\)/ })
-      .first()
-      .waitFor();
-    expect(await page.locator('.sequence-words b').allTextContents()).toEqual(expect.arrayContaining(['PROPOSAL', 'ACK', 'COMMIT']));
-  });
-
-  test('the space-time diagram supports hovering, clicking, and keyboard navigation along lines and messages', async () => {
+  test('the space-time diagram supports hovering, clicking, and keyboard navigation along lines and messages', INTERACTS, async () => {
     const page = await openAt(460, 'failures/leader-crash');
     await openPanel(page, 'Messages');
     await page.locator('.sequence').getByRole('button', { name: 'Whole run' }).click();
@@ -106,32 +110,34 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test("W shows an event's causes, and the View menu hides a line", async () => {
-    const page = await openAt(460, 'failures/leader-crash');
-    await page.keyboard.press('w');
-    await page.getByRole('button', { name: 'View' }).click();
-    await page.getByRole('menuitem', { name: 'Show causes and effects' }).locator('.ui-check svg').waitFor();
-    await page.getByRole('menuitem', { name: 'Servers and clients' }).click();
-    await page.getByRole('menuitem', { name: 'alice' }).click();
-    await expect.poll(() => page.locator('.line-names li').allTextContents()).toEqual(['s1', 's2', 's3']);
-    expect(problems).toEqual([]);
-  });
+  inFullRun(() => {
+    test("W shows an event's causes, and the View menu hides a line", async () => {
+      const page = await openAt(460, 'failures/leader-crash');
+      await page.keyboard.press('w');
+      await page.getByRole('button', { name: 'View' }).click();
+      await page.getByRole('menuitem', { name: 'Show causes and effects' }).locator('.ui-check svg').waitFor();
+      await page.getByRole('menuitem', { name: 'Servers and clients' }).click();
+      await page.getByRole('menuitem', { name: 'alice' }).click();
+      await expect.poll(() => page.locator('.line-names li').allTextContents()).toEqual(['s1', 's2', 's3']);
+      expect(problems).toEqual([]);
+    });
 
-  test('Messages and Metrics fit the pane, highlight the selection, and are accessible', async () => {
-    const page = await openAt(900, 'failures/leader-crash', { viewport: { width: 1440, height: 900 } });
-    await openPanel(page, 'Messages');
-    await page.keyboard.press('2');
-    await page.locator('.sequence-names [aria-current=true]', { hasText: 's2' }).waitFor();
-    expect(await page.locator('.sequence-rows').evaluate((room) => room.scrollHeight - room.clientHeight)).toBe(0);
-    expect(await accessibilityViolations(page, '[data-pane=messages]')).toEqual([]);
-    await page.locator('.sequence').getByRole('button', { name: 'Whole run' }).click();
-    await page.locator('.line-names').getByRole('button', { name: 'alice' }).click();
-    await showLanes(page);
-    await openPanel(page, 'Metrics');
-    await page.getByRole('radio', { name: 'Servers' }).click();
-    await page.locator('.metrics-lanes li[aria-current=true]', { hasText: 'alice' }).waitFor();
-    expect(await page.locator('.metrics').evaluate((room) => room.scrollHeight - room.clientHeight)).toBe(0);
-    expect(await accessibilityViolations(page, '[data-pane=metrics]')).toEqual([]);
-    await saveScreenshot(page, 'diagrams-metrics');
+    test('Messages and Metrics fit the pane, highlight the selection, and are accessible', async () => {
+      const page = await openAt(900, 'failures/leader-crash', { viewport: { width: 1440, height: 900 } });
+      await openPanel(page, 'Messages');
+      await page.keyboard.press('2');
+      await page.locator('.sequence-names [aria-current=true]', { hasText: 's2' }).waitFor();
+      expect(await page.locator('.sequence-rows').evaluate((room) => room.scrollHeight - room.clientHeight)).toBe(0);
+      expect(await accessibilityViolations(page, '[data-pane=messages]')).toEqual([]);
+      await page.locator('.sequence').getByRole('button', { name: 'Whole run' }).click();
+      await page.locator('.line-names').getByRole('button', { name: 'alice' }).click();
+      await showLanes(page);
+      await openPanel(page, 'Metrics');
+      await page.getByRole('radio', { name: 'Servers' }).click();
+      await page.locator('.metrics-lanes li[aria-current=true]', { hasText: 'alice' }).waitFor();
+      expect(await page.locator('.metrics').evaluate((room) => room.scrollHeight - room.clientHeight)).toBe(0);
+      expect(await accessibilityViolations(page, '[data-pane=metrics]')).toEqual([]);
+      await saveScreenshot(page, 'diagrams-metrics');
+    });
   });
 });

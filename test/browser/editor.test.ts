@@ -6,9 +6,11 @@ import { expect, test } from 'vitest';
 import { VERBS_BY_NAME } from '../../src/actions/catalog.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { frameAt } from '../../web/worker/frame.ts';
+import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { NOTHING } from '../web/moment.ts';
 import { findChromium } from './chromium.ts';
+import { EDITS, SCANS } from './long-reasons.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { atEvent, cursorOf, dropText, saveScreenshot, node, workbench, showConsole } from './workbench.ts';
 import { EDITOR_TEXT } from '../../web/text/editor.ts';
@@ -48,7 +50,7 @@ suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
   const { openAt, problems } = bench;
 
-  test('a drag ends when a shorter scenario replaces the text', async () => {
+  test('a drag ends when a shorter scenario replaces the text', EDITS, async () => {
     const page = await openAt(700);
     await openScript(page);
     const { x, y } = (await editor(page).locator('.cm-line').nth(4).boundingBox())!;
@@ -62,7 +64,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test('help closes when a shorter scenario replaces the text', async () => {
+  test('help closes when a shorter scenario replaces the text', EDITS, async () => {
     const page = await openAt(700);
     await openScript(page);
     // The editor places the help at the next frame. Without frames, it does so at the next click.
@@ -75,7 +77,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test('an error appears below its line with an example, which fixes it', async () => {
+  test('an error appears below its line with an example, which fixes it', SCANS, async () => {
     const page = await openAt(100);
     await openScript(page);
     await rewrite(page, 'name: mine\nensemble: 5\n');
@@ -93,17 +95,19 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test('a dropped file with an error opens in the editor without a notice', async () => {
-    const page = await openAt(100);
-    await dropText(page, 'name: mine\nscript:\n  - kil: s1\n');
-    await page.getByRole('alert').getByText('Did you mean kill?').waitFor();
-    expect(await page.locator('.notice').count()).toBe(0);
-    await page.keyboard.press('Control+.');
-    await expect.poll(() => shown(page)).toContain('- kill: s1');
-    await atEvent(page, 100);
+  inFullRun(() => {
+    test('a dropped file with an error opens in the editor without a notice', async () => {
+      const page = await openAt(100);
+      await dropText(page, 'name: mine\nscript:\n  - kil: s1\n');
+      await page.getByRole('alert').getByText('Did you mean kill?').waitFor();
+      expect(await page.locator('.notice').count()).toBe(0);
+      await page.keyboard.press('Control+.');
+      await expect.poll(() => shown(page)).toContain('- kill: s1');
+      await atEvent(page, 100);
+    });
   });
 
-  test('a template starts a new scenario, and a failing line says why', async () => {
+  test('a template starts a new scenario, and a failing line says why', EDITS, async () => {
     const page = await openAt(100);
     await openScript(page);
     await page.getByRole('button', { name: EDITOR_TEXT.create, exact: true }).click();
@@ -115,19 +119,21 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.locator('.cm-step[data-result^="✓ "]').count()).toBe(2);
   });
 
-  test('completion continues a condition word by word', async () => {
-    const page = await openAt(100);
-    await openScript(page);
-    await rewrite(page, 'clients: [alice]\nscript:\n  - alice: create /k\n  - until: /k');
-    await page.keyboard.type(' ');
-    await page.getByRole('option', { name: 'missing' }).waitFor();
-    await saveScreenshot(page, 'script-condition');
-    await page.keyboard.type('exists on ');
-    await page.getByRole('option', { name: 'followers' }).waitFor();
-    expect(problems).toEqual([]);
+  inFullRun(() => {
+    test('completion continues a condition word by word', async () => {
+      const page = await openAt(100);
+      await openScript(page);
+      await rewrite(page, 'clients: [alice]\nscript:\n  - alice: create /k\n  - until: /k');
+      await page.keyboard.type(' ');
+      await page.getByRole('option', { name: 'missing' }).waitFor();
+      await saveScreenshot(page, 'script-condition');
+      await page.keyboard.type('exists on ');
+      await page.getByRole('option', { name: 'followers' }).waitFor();
+      expect(problems).toEqual([]);
+    });
   });
 
-  test('completion catches up with what was typed while the worker was busy', async () => {
+  test('completion catches up with what was typed while the worker was busy', EDITS, async () => {
     const page = await openAt(100);
     await openScript(page);
     await page.evaluate(() => {
@@ -150,24 +156,26 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test('completion shows its whole help inside the editor, and Tab inserts the example', async () => {
-    const page = await openAt(100);
-    await openScript(page);
-    await rewrite(page, 'name: mine\nscript:\n  - kill: leader\n');
-    await page.keyboard.type('  - lin');
-    const help = page.locator('.cm-help', { hasText: 'loss: 30%' });
-    await help.waitFor();
-    await saveScreenshot(page, 'script-completion');
-    const [inner, outer] = [(await help.boundingBox())!, (await page.locator('.editor').boundingBox())!];
-    expect(inner.width).toBeGreaterThan(250);
-    expect(inner.x + inner.width).toBeLessThanOrEqual(outer.x + outer.width);
-    await page.keyboard.press('Tab');
-    await expect.poll(() => shown(page)).toContain('- link: { from: s1, to: s2, latency: 50ms, loss: 30% }');
-    await editor(page).getByText('kill', { exact: true }).hover();
-    await page.locator('.cm-help', { hasText: VERBS_BY_NAME.kill.description }).waitFor();
+  inFullRun(() => {
+    test('completion shows its whole help inside the editor, and Tab inserts the example', async () => {
+      const page = await openAt(100);
+      await openScript(page);
+      await rewrite(page, 'name: mine\nscript:\n  - kill: leader\n');
+      await page.keyboard.type('  - lin');
+      const help = page.locator('.cm-help', { hasText: 'loss: 30%' });
+      await help.waitFor();
+      await saveScreenshot(page, 'script-completion');
+      const [inner, outer] = [(await help.boundingBox())!, (await page.locator('.editor').boundingBox())!];
+      expect(inner.width).toBeGreaterThan(250);
+      expect(inner.x + inner.width).toBeLessThanOrEqual(outer.x + outer.width);
+      await page.keyboard.press('Tab');
+      await expect.poll(() => shown(page)).toContain('- link: { from: s1, to: s2, latency: 50ms, loss: 30% }');
+      await editor(page).getByText('kill', { exact: true }).hover();
+      await page.locator('.cm-help', { hasText: VERBS_BY_NAME.kill.description }).waitFor();
+    });
   });
 
-  test('each click adds a script line, and the saved file reproduces the run elsewhere', async () => {
+  test('each click adds a script line, and the saved file reproduces the run elsewhere', EDITS, async () => {
     const page = await openAt(650);
     await openScript(page);
     await createZoo(page);
@@ -182,76 +190,78 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test('a local file can be opened', async () => {
-    const page = await openAt(100);
-    await openScript(page);
-    const [chooser] = await Promise.all([
-      page.waitForEvent('filechooser'),
-      page.getByRole('button', { name: 'Open', exact: true }).click(),
-    ]);
-    await chooser.setFiles({ name: 'own.yaml', mimeType: 'text/yaml', buffer: Buffer.from('name: My own\nensemble: { servers: 4 }\n') });
-    await node(page, /^s4\b/).first().waitFor();
-    await page.getByText('name: My own').waitFor();
-  });
+  inFullRun(() => {
+    test('a local file can be opened', async () => {
+      const page = await openAt(100);
+      await openScript(page);
+      const [chooser] = await Promise.all([
+        page.waitForEvent('filechooser'),
+        page.getByRole('button', { name: 'Open', exact: true }).click(),
+      ]);
+      await chooser.setFiles({ name: 'own.yaml', mimeType: 'text/yaml', buffer: Buffer.from('name: My own\nensemble: { servers: 4 }\n') });
+      await node(page, /^s4\b/).first().waitFor();
+      await page.getByText('name: My own').waitFor();
+    });
 
-  test('switching a line off reruns without it, and undo restores the original run and event', async () => {
-    const page = await openAt(780, 'failures/leader-crash');
-    const hash = await hashOf(page);
-    await openScript(page);
-    await page.getByRole('checkbox', { name: 'kill: leader' }).click();
-    await page.getByText(/The runs diverge between events \d+ and \d+/).waitFor();
-    expect(await hashOf(page)).not.toBe(hash);
-    expect(await shown(page)).toContain('off: true');
-    await saveScreenshot(page, 'script-step-off');
-    await page.keyboard.press('Control+z');
-    await page.locator(`.page[data-hash="${hash}"]`).waitFor();
-    await page.getByRole('checkbox', { name: 'kill: leader', checked: true }).waitFor();
-    await editor(page).locator('.cm-line', { hasText: 'kill: leader' }).click();
-    await page.keyboard.press('Alt+Enter');
-    await page.getByRole('checkbox', { name: 'kill: leader', checked: false }).waitFor();
-    expect(problems).toEqual([]);
-  });
+    test('switching a line off reruns without it, and undo restores the original run and event', async () => {
+      const page = await openAt(780, 'failures/leader-crash');
+      const hash = await hashOf(page);
+      await openScript(page);
+      await page.getByRole('checkbox', { name: 'kill: leader' }).click();
+      await page.getByText(/The runs diverge between events \d+ and \d+/).waitFor();
+      expect(await hashOf(page)).not.toBe(hash);
+      expect(await shown(page)).toContain('off: true');
+      await saveScreenshot(page, 'script-step-off');
+      await page.keyboard.press('Control+z');
+      await page.locator(`.page[data-hash="${hash}"]`).waitFor();
+      await page.getByRole('checkbox', { name: 'kill: leader', checked: true }).waitFor();
+      await editor(page).locator('.cm-line', { hasText: 'kill: leader' }).click();
+      await page.keyboard.press('Alt+Enter');
+      await page.getByRole('checkbox', { name: 'kill: leader', checked: false }).waitFor();
+      expect(problems).toEqual([]);
+    });
 
-  test('undo restores an unrun draft after another scenario is opened', async () => {
-    const page = await openAt(100);
-    await openScript(page);
-    await rewrite(page, 'name: precious\n');
-    await dropText(page, 'name: Leader crash\n');
-    await page.getByText('name: Leader crash').waitFor();
-    await editor(page).press('Control+z');
-    await page.getByText('name: precious').waitFor();
-    await page.getByRole('button', { name: EDITOR_TEXT.revert }).click();
-    await page.getByText('name: Leader crash').waitFor();
-  });
+    test('undo restores an unrun draft after another scenario is opened', async () => {
+      const page = await openAt(100);
+      await openScript(page);
+      await rewrite(page, 'name: precious\n');
+      await dropText(page, 'name: Leader crash\n');
+      await page.getByText('name: Leader crash').waitFor();
+      await editor(page).press('Control+z');
+      await page.getByText('name: precious').waitFor();
+      await page.getByRole('button', { name: EDITOR_TEXT.revert }).click();
+      await page.getByText('name: Leader crash').waitFor();
+    });
 
-  test('a click can be undone like any other edit', async () => {
-    const page = await openAt(650);
-    const hash = await hashOf(page);
-    await openScript(page);
-    await createZoo(page);
-    await editor(page).press('Control+z');
-    await page.getByText(/^Ran with 2 lines removed/).waitFor();
-    expect(await shown(page)).not.toContain('clicks:');
-    await page.getByRole('slider', { name: 'Event' }).fill('650');
-    await page.locator(`.page[data-hash="${hash}"]`).waitFor();
-  });
+    test('a click can be undone like any other edit', async () => {
+      const page = await openAt(650);
+      const hash = await hashOf(page);
+      await openScript(page);
+      await createZoo(page);
+      await editor(page).press('Control+z');
+      await page.getByText(/^Ran with 2 lines removed/).waitFor();
+      expect(await shown(page)).not.toContain('clicks:');
+      await page.getByRole('slider', { name: 'Event' }).fill('650');
+      await page.locator(`.page[data-hash="${hash}"]`).waitFor();
+    });
 
-  test('Tab indents, and Escape before it leaves the editor', async () => {
-    const page = await openAt(100);
-    await openScript(page);
-    await rewrite(page, 'name: mine\n');
-    await page.keyboard.press('Control+End');
-    await page.keyboard.press('Tab');
-    expect(await shown(page)).toMatch(/\n {2}\n?$/);
-    await page.keyboard.press('Escape');
-    await page.keyboard.press('Tab');
-    expect(await page.evaluate(() => document.activeElement?.closest('.editor'))).toBeNull();
-  });
+    test('Tab indents, and Escape before it leaves the editor', async () => {
+      const page = await openAt(100);
+      await openScript(page);
+      await rewrite(page, 'name: mine\n');
+      await page.keyboard.press('Control+End');
+      await page.keyboard.press('Tab');
+      expect(await shown(page)).toMatch(/\n {2}\n?$/);
+      await page.keyboard.press('Escape');
+      await page.keyboard.press('Tab');
+      expect(await page.evaluate(() => document.activeElement?.closest('.editor'))).toBeNull();
+    });
 
-  test('axe finds no accessibility violations in the editor on a phone in dark mode', async () => {
-    const page = await openAt(100, 'basics/first-steps', { colorScheme: 'dark', viewport: { width: 390, height: 844 } });
-    await dropText(page, 'name: mine\nensemble: three\n');
-    await page.getByRole('button', { name: EDITOR_TEXT.useExample }).waitFor();
-    expect(await accessibilityViolations(page, '[data-pane=editor]')).toEqual([]);
+    test('axe finds no accessibility violations in the editor on a phone in dark mode', async () => {
+      const page = await openAt(100, 'basics/first-steps', { colorScheme: 'dark', viewport: { width: 390, height: 844 } });
+      await dropText(page, 'name: mine\nensemble: three\n');
+      await page.getByRole('button', { name: EDITOR_TEXT.useExample }).waitFor();
+      expect(await accessibilityViolations(page, '[data-pane=editor]')).toEqual([]);
+    });
   });
 });

@@ -7,9 +7,11 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { frameAt } from '../../web/worker/frame.ts';
+import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { NOTHING } from '../web/moment.ts';
 import { findChromium } from './chromium.ts';
+import { SCANS } from './long-reasons.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { chooseAction } from './ensemble.ts';
 import { cursorOf, dropText, glimpse, node, saveScreenshot, workbench } from './workbench.ts';
@@ -50,34 +52,36 @@ async function replace(page: Page, joiner: string, leaver: string, meanwhile: ()
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt, problems } = workbench(chromium);
 
-  test('three of five servers are replaced under load, with a crash on the way, and the saved file is the same run', async () => {
-    const page = await openAt(1);
-    await dropText(page, LOADED);
-    await page.getByText('Under load').first().waitFor();
-    for (let slower = 0; slower < 4; slower++) await page.keyboard.press('[');
-    await node(page, /^alice (connected|1 pending)/).waitFor();
-    await replace(page, 's6', 's3');
-    await replace(page, 's7', 's4', () => chooseAction(page, 's6', /^Kill/));
-    await chooseAction(page, 's6', /^Start/);
-    await node(page, /^s6 Follower(?!.*(discovery|syncing))/).waitFor();
-    // The leader is replaced last.
-    await replace(page, 's8', 's5');
-    const members = node(page, /^s\d (?:Leader|Follower)(?!.*not a member)/);
-    await expect.poll(() => members.count()).toBe(5);
-    await saveScreenshot(page, 'members-replaced');
-    await page.getByRole('button', { name: 'Pause', exact: true }).click();
-    await page.getByRole('button', { name: 'Edit scenario' }).click();
-    const { event, hash } = await cursorOf(page);
-    const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save', exact: true }).click()]);
-    const text = readFileSync(await saved.path(), 'utf8');
-    expect(frameAt(openSession({ text, file: 'saved', event }), NOTHING).cursor.hash).toBe(hash);
-    const { expectations, properties } = runToEnd(openRun(parseScenario(text, 'saved')));
-    expect(expectations.filter(({ ok }) => !ok)).toEqual([]);
-    expect(properties.filter(({ status }) => status === 'violated')).toEqual([]);
-    expect(problems).toEqual([]);
+  inFullRun(() => {
+    test('three of five servers are replaced under load, with a crash on the way, and the saved file is the same run', async () => {
+      const page = await openAt(1);
+      await dropText(page, LOADED);
+      await page.getByText('Under load').first().waitFor();
+      for (let slower = 0; slower < 4; slower++) await page.keyboard.press('[');
+      await node(page, /^alice (connected|1 pending)/).waitFor();
+      await replace(page, 's6', 's3');
+      await replace(page, 's7', 's4', () => chooseAction(page, 's6', /^Kill/));
+      await chooseAction(page, 's6', /^Start/);
+      await node(page, /^s6 Follower(?!.*(discovery|syncing))/).waitFor();
+      // The leader is replaced last.
+      await replace(page, 's8', 's5');
+      const members = node(page, /^s\d (?:Leader|Follower)(?!.*not a member)/);
+      await expect.poll(() => members.count()).toBe(5);
+      await saveScreenshot(page, 'members-replaced');
+      await page.getByRole('button', { name: 'Pause', exact: true }).click();
+      await page.getByRole('button', { name: 'Edit scenario' }).click();
+      const { event, hash } = await cursorOf(page);
+      const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save', exact: true }).click()]);
+      const text = readFileSync(await saved.path(), 'utf8');
+      expect(frameAt(openSession({ text, file: 'saved', event }), NOTHING).cursor.hash).toBe(hash);
+      const { expectations, properties } = runToEnd(openRun(parseScenario(text, 'saved')));
+      expect(expectations.filter(({ ok }) => !ok)).toEqual([]);
+      expect(properties.filter(({ status }) => status === 'violated')).toEqual([]);
+      expect(problems).toEqual([]);
+    });
   });
 
-  test('when reconfig is disabled, adding and removing a server still work at the first click', async () => {
+  test('when reconfig is disabled, adding and removing a server still work at the first click', SCANS, async () => {
     const page = await open('#s=basics/live-ensemble');
     await node(page, /^s3 Leader/).waitFor();
     await page.getByRole('button', { name: '3 servers' }).click();

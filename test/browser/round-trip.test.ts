@@ -16,11 +16,13 @@ import { clicksOf } from '../../web/worker/branches.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { frameAt } from '../../web/worker/frame.ts';
+import { longBecause } from '../support/long-test.ts';
 import { suite } from '../support/suites.ts';
 import { playRandom, randomRun, type RandomRun } from '../support/random-run.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
 import { NOTHING } from '../web/moment.ts';
 import { findChromium } from './chromium.ts';
+import { INTERACTS } from './long-reasons.ts';
 import { workbench } from './workbench.ts';
 import { withSeed } from '../../src/scenario/edit-entry.ts';
 import { repeats } from '../support/sample.ts';
@@ -79,7 +81,7 @@ const LESSON_WITH_BUGS: RandomRun = {
   back: 1,
 };
 
-test('links and files reproduce fifty random runs event for event', async () => {
+test('links and files reproduce random runs event for event', longBecause('it runs each random run four times'), async () => {
   let clicked = 0;
   const again = fc.asyncProperty(randomRun(fc), async (run) => {
     const { fragment, session, text } = await linkOfRun(run, run.back % 2 === 0);
@@ -100,16 +102,16 @@ test('links and files reproduce fifty random runs event for event', async () => 
     for (const one of [session, other]) moveTo(one, { event: (event ?? 0) + 300 });
     expect(cursorOf(other)).toEqual(cursorOf(session));
   });
-  await fc.assert(again, { numRuns: repeats(50, 15), examples: [[LESSON_WITH_BUGS]] });
-  expect(clicked).toBeGreaterThan(repeats(50, 15));
+  await fc.assert(again, { numRuns: repeats(50, 8), examples: [[LESSON_WITH_BUGS]] });
+  expect(clicked).toBeGreaterThan(repeats(50, 8));
 });
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
 
-  test('the page reproduces random runs from their links and writes the same links', async () => {
+  test('the page reproduces random runs from their links and writes the same links', INTERACTS, async () => {
     const page = await bench.openAt(1);
-    for (const run of fc.sample(randomRun(fc), { numRuns: 6, seed: 4 })) {
+    for (const run of fc.sample(randomRun(fc), { numRuns: repeats(6, 3), seed: 4 })) {
       const { fragment, session } = await linkOfRun(run, true);
       const { event, hash } = cursorOf(session);
       await page.goto(bench.address + fragment);

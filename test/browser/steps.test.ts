@@ -2,9 +2,11 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
+import { SCANS } from './long-reasons.ts';
 import { atEvent, dropText, eventOf, openPanel, region, runCommand, server, titled, workbench, storyRows } from './workbench.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' } as const;
@@ -29,60 +31,62 @@ async function advance(page: Page, times: number, key = 'n'): Promise<void> {
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt, problems } = workbench(chromium);
 
-  test('a demonstration opens paused, and the caption, the list, and the picture follow Next', async () => {
-    const page = await open('#s=basics/live-ensemble', LAPTOP);
-    await storyRows(page).getByRole('button', { name: 'A stale read' }).click();
-    await page.locator('.story-about').getByText('hears from the leader 400 ms late').waitFor();
-    await page.getByRole('button', { name: 'Next step' }).click();
-    await marked(page).getByText('bob sends').waitFor();
-    await advance(page, 6);
-    await marked(page).getByText('That’s stale').waitFor();
-    expect(await page.locator('.timeline-caption').textContent()).toBe('');
-    await server(page, 's1').and(page.locator('.is-chosen')).waitFor();
-    await openPanel(page, 'Logs');
-    await page.locator('.log-zxid[data-chosen]', { hasText: '1.4' }).waitFor();
-    await page.locator('.timeline-caption').getByText('That’s stale').waitFor();
-    await openPanel(page, 'Znodes');
-    await page.locator('.znode[data-related]', { hasText: 'flag' }).waitFor();
-    await openPanel(page, 'Story');
-    expect(await accessibilityViolations(page, '[data-pane=story]')).toEqual([]);
-    const stale = await eventOf(page);
-    await page.getByRole('textbox', { name: /alice/ }).focus();
-    await advance(page, 5, 'Enter');
-    const row = storyRows(page).getByRole('button', { name: /stale It missed bob’s write, 1\.4/ });
-    await expect.poll(() => isInView(row)).toBe(true);
-    await row.click();
-    await atEvent(page, stale);
-    expect(problems).toEqual([]);
+  inFullRun(() => {
+    test('a demonstration opens paused, and the caption, the list, and the picture follow Next', async () => {
+      const page = await open('#s=basics/live-ensemble', LAPTOP);
+      await storyRows(page).getByRole('button', { name: 'A stale read' }).click();
+      await page.locator('.story-about').getByText('hears from the leader 400 ms late').waitFor();
+      await page.getByRole('button', { name: 'Next step' }).click();
+      await marked(page).getByText('bob sends').waitFor();
+      await advance(page, 6);
+      await marked(page).getByText('That’s stale').waitFor();
+      expect(await page.locator('.timeline-caption').textContent()).toBe('');
+      await server(page, 's1').and(page.locator('.is-chosen')).waitFor();
+      await openPanel(page, 'Logs');
+      await page.locator('.log-zxid[data-chosen]', { hasText: '1.4' }).waitFor();
+      await page.locator('.timeline-caption').getByText('That’s stale').waitFor();
+      await openPanel(page, 'Znodes');
+      await page.locator('.znode[data-related]', { hasText: 'flag' }).waitFor();
+      await openPanel(page, 'Story');
+      expect(await accessibilityViolations(page, '[data-pane=story]')).toEqual([]);
+      const stale = await eventOf(page);
+      await page.getByRole('textbox', { name: /alice/ }).focus();
+      await advance(page, 5, 'Enter');
+      const row = storyRows(page).getByRole('button', { name: /stale It missed bob’s write, 1\.4/ });
+      await expect.poll(() => isInView(row)).toBe(true);
+      await row.click();
+      await atEvent(page, stale);
+      expect(problems).toEqual([]);
+    });
+
+    test('the step’s znode scrolls into view, and Messages takes the whole column', async () => {
+      const page = await openAt(900, 'basics/live-ensemble', LAPTOP);
+      await page.getByRole('combobox', { name: 'Sender of the command' }).selectOption('bob');
+      const prompt = page.getByRole('textbox', { name: /bob/ });
+      await prompt.fill(`multi { ${['c', 'd', 'e', 'f', 'g', 'h'].map((name) => `create /${name}`).join('; ')} }`);
+      await prompt.press('Enter');
+      await prompt.fill('create /owner me');
+      await prompt.press('Enter');
+      await marked(page).getByText('created /owner').waitFor();
+      await expect.poll(() => isInView(page.locator('.znode[data-related] b', { hasText: 'owner' }))).toBe(true);
+      await page.getByRole('tab', { name: 'Messages' }).click();
+      await expect.poll(async () => (await page.locator('.sequence-rows').boundingBox())?.height).toBeGreaterThan(250);
+      expect(problems).toEqual([]);
+    });
+
+    test('a write that a fault caught stays above the card', async () => {
+      const page = await open('#s=basics/one-write', LAPTOP);
+      await page.locator('.story-hint').waitFor();
+      await advance(page, 2);
+      await page.getByRole('button', { name: 'Kill the leader' }).click();
+      await page.getByText('You killed s3').first().waitFor();
+      await runCommand(page, '10s');
+      await region(page, 'Result').waitFor();
+      await storyRows(page).getByText('It survived, because s2 had 1.3').waitFor();
+    });
   });
 
-  test('the step’s znode scrolls into view, and Messages takes the whole column', async () => {
-    const page = await openAt(900, 'basics/live-ensemble', LAPTOP);
-    await page.getByRole('combobox', { name: 'Sender of the command' }).selectOption('bob');
-    const prompt = page.getByRole('textbox', { name: /bob/ });
-    await prompt.fill(`multi { ${['c', 'd', 'e', 'f', 'g', 'h'].map((name) => `create /${name}`).join('; ')} }`);
-    await prompt.press('Enter');
-    await prompt.fill('create /owner me');
-    await prompt.press('Enter');
-    await marked(page).getByText('created /owner').waitFor();
-    await expect.poll(() => isInView(page.locator('.znode[data-related] b', { hasText: 'owner' }))).toBe(true);
-    await page.getByRole('tab', { name: 'Messages' }).click();
-    await expect.poll(async () => (await page.locator('.sequence-rows').boundingBox())?.height).toBeGreaterThan(250);
-    expect(problems).toEqual([]);
-  });
-
-  test('a write that a fault caught stays above the card', async () => {
-    const page = await open('#s=basics/one-write', LAPTOP);
-    await page.locator('.story-hint').waitFor();
-    await advance(page, 2);
-    await page.getByRole('button', { name: 'Kill the leader' }).click();
-    await page.getByText('You killed s3').first().waitFor();
-    await runCommand(page, '10s');
-    await region(page, 'Result').waitFor();
-    await storyRows(page).getByText('It survived, because s2 had 1.3').waitFor();
-  });
-
-  test('Next moves the messages that lead to a step, and rests with its own, while another press skips ahead', async () => {
+  test('Next moves the messages that lead to a step, and rests with its own, while another press skips ahead', SCANS, async () => {
     const page = await open('#s=basics/one-write', { viewport: LAPTOP.viewport });
     await page.locator('.story-hint').waitFor();
     const places = await page.evaluateHandle(() => {
@@ -111,26 +115,28 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test('maximizing the ensemble enlarges it', async () => {
-    const page = await openAt(900, 'basics/live-ensemble', LAPTOP);
-    const width = async (): Promise<number> => (await server(page, 's1').boundingBox())!.width;
-    const before = await width();
-    await page.getByRole('button', { name: 'Maximize Ensemble' }).click();
-    await expect.poll(width).toBeGreaterThan(1.15 * before);
-  });
+  inFullRun(() => {
+    test('maximizing the ensemble enlarges it', async () => {
+      const page = await openAt(900, 'basics/live-ensemble', LAPTOP);
+      const width = async (): Promise<number> => (await server(page, 's1').boundingBox())!.width;
+      const before = await width();
+      await page.getByRole('button', { name: 'Maximize Ensemble' }).click();
+      await expect.poll(width).toBeGreaterThan(1.15 * before);
+    });
 
-  test('a scenario without a guide opens with its description', async () => {
-    const page = await openAt(100, 'services/barrier', LAPTOP);
-    await expect.poll(() => isInView(page.locator('.story-about'))).toBe(true);
-  });
+    test('a scenario without a guide opens with its description', async () => {
+      const page = await openAt(100, 'services/barrier', LAPTOP);
+      await expect.poll(() => isInView(page.locator('.story-about'))).toBe(true);
+    });
 
-  test('a client’s timer stays on one line, within the room that the layout keeps for it', async () => {
-    const page = await open('#s=basics/first-steps&e=1', LAPTOP);
-    const script = '[{ until: all serving }, { until: alice is connected }, { partition: [[s3, alice]] }, { alice: create /a }]';
-    await dropText(page, `name: Cut off\nclients: [{ name: alice, servers: s3, timeout: 30s }]\nscript: ${script}`);
-    await titled(page, 'Cut off').waitFor();
-    await runCommand(page, '5s');
-    const timer = page.locator('.countdown.is-for-client', { hasText: /read timeout\s*1\d\.\d s/ });
-    expect((await timer.boundingBox())?.height).toBeLessThanOrEqual(24);
+    test('a client’s timer stays on one line, within the room that the layout keeps for it', async () => {
+      const page = await open('#s=basics/first-steps&e=1', LAPTOP);
+      const script = '[{ until: all serving }, { until: alice is connected }, { partition: [[s3, alice]] }, { alice: create /a }]';
+      await dropText(page, `name: Cut off\nclients: [{ name: alice, servers: s3, timeout: 30s }]\nscript: ${script}`);
+      await titled(page, 'Cut off').waitFor();
+      await runCommand(page, '5s');
+      const timer = page.locator('.countdown.is-for-client', { hasText: /read timeout\s*1\d\.\d s/ });
+      expect((await timer.boundingBox())?.height).toBeLessThanOrEqual(24);
+    });
   });
 });

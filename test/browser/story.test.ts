@@ -2,9 +2,11 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { everyNth, inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
+import { EDITS, SCANS } from './long-reasons.ts';
 import {
   atEvent,
   currentSentence,
@@ -30,10 +32,21 @@ const isInView = (element: Locator): Promise<boolean> =>
     return self.contains(document.elementFromPoint(x + width / 2, y + height / 2));
   });
 
+const EMBEDDED_SUBJECTS = [
+  ['now', '.story-row'],
+  ['guide', '.story-point'],
+  ['events', '.event-line'],
+  ['invariants', '.invariants'],
+  ['console', '.zk-lines'],
+  ['protocol', '.protocol-rules'],
+  ['election', '.election-phases'],
+  ['timeline', '.lanes-name'],
+] as const;
+
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt, problems } = workbench(chromium);
 
-  test('a scenario shows what comes next and its end, where Next stops and offers to go on', async () => {
+  test('a scenario shows what comes next and its end, where Next stops and offers to go on', SCANS, async () => {
     const page = await open('#s=services/configuration', LAPTOP);
     const end = button(page, /The end: \d+ expectations to check/);
     await expect.poll(() => isInView(end)).toBe(true);
@@ -67,19 +80,21 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test('a failed line has a row, with what was found and why', async () => {
-    const page = await openAt(100, 'basics/first-steps', LAPTOP);
-    await dropText(page, 'name: Unmet\nscript:\n  - until: all serving\n  - check: s1 is LEADING\n');
-    await titled(page, 'Unmet').waitFor();
-    await runCommand(page, '1s');
-    await button(page, /Scenario line 4 failed: check: s1 is LEADING .*FOLLOWING/).waitFor();
-    await storyRows(page).getByText('Why?').click();
-    await storyRows(page).locator('.line-why').waitFor();
-    await saveScreenshot(page, 'story-failed-line');
-    expect(await accessibilityViolations(page, '.story')).toEqual([]);
+  inFullRun(() => {
+    test('a failed line has a row, with what was found and why', async () => {
+      const page = await openAt(100, 'basics/first-steps', LAPTOP);
+      await dropText(page, 'name: Unmet\nscript:\n  - until: all serving\n  - check: s1 is LEADING\n');
+      await titled(page, 'Unmet').waitFor();
+      await runCommand(page, '1s');
+      await button(page, /Scenario line 4 failed: check: s1 is LEADING .*FOLLOWING/).waitFor();
+      await storyRows(page).getByText('Why?').click();
+      await storyRows(page).locator('.line-why').waitFor();
+      await saveScreenshot(page, 'story-failed-line');
+      expect(await accessibilityViolations(page, '.story')).toEqual([]);
+    });
   });
 
-  test('a card follows its rows, and its headline stays readable beside the editor', async () => {
+  test('a card follows its rows, and its headline stays readable beside the editor', EDITS, async () => {
     const page = await openAt(900, 'basics/live-ensemble', LAPTOP);
     await button(page, 'Isolate the leader').click();
     await currentSentence(page).getByText('You isolated').waitFor();
@@ -93,24 +108,17 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => isInView(region(page, 'Result').getByRole('heading'))).toBe(true);
   });
 
-  test.for([
-    ['now', '.story-row'],
-    ['guide', '.story-point'],
-    ['events', '.event-line'],
-    ['invariants', '.invariants'],
-    ['console', '.zk-lines'],
-    ['protocol', '.protocol-rules'],
-    ['election', '.election-phases'],
-    ['timeline', '.lanes-name'],
-  ] as const)('?embed=%s keeps its subject', async ([name, part]) => {
+  test.for(everyNth(EMBEDDED_SUBJECTS, 4, 2))('?embed=%s keeps its subject', async ([name, part]) => {
     const page = await open(`?embed=${name}#s=basics/first-steps&seed=1&e=650`);
     await page.locator(part).first().waitFor();
     expect(await page.locator('[data-pane]').count()).toBe(1);
   });
 
-  test('?embed=violation shows the numbered steps, at the moment that the link names', async () => {
-    const page = await open('?embed=violation#s=bugs/zookeeper-4643&e=880');
-    await page.locator('.violation-steps').waitFor();
-    expect(await eventOf(page)).toBe(880);
+  inFullRun(() => {
+    test('?embed=violation shows the numbered steps, at the moment that the link names', async () => {
+      const page = await open('?embed=violation#s=bugs/zookeeper-4643&e=880');
+      await page.locator('.violation-steps').waitFor();
+      expect(await eventOf(page)).toBe(880);
+    });
   });
 });
