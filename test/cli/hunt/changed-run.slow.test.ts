@@ -10,6 +10,7 @@ import { zablab } from '../../support/command-line.ts';
 import { buildWith } from '../../support/edited-build.ts';
 import { newFolder } from '../../support/folder.ts';
 import { longBecause } from '../../support/long-test.ts';
+import { inFullRun } from '../../support/sample.ts';
 
 const hunt = (...flags: string[]) => zablab(['hunt', ...flags, ...(flags.includes('--merge') ? [] : ['--jobs', '1'])]);
 const jsonOf = async (...flags: string[]): Promise<HuntJson> => huntJson.parse(JSON.parse((await hunt(...flags, '--json')).out));
@@ -84,14 +85,19 @@ test('explain says what a client sees differently in a run that violates nothing
 
 test(
   'a finding says whether the other checkout has it too, and no longer counts consulted rules',
-  longBecause('it starts two other builds'),
+  longBecause('it starts another build'),
   async () => {
     const flags = ['--bug', 'commit-with-minority', '--runs', '9', '--no-shrink'];
     const harmless = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false').folder;
     const { out } = await hunt(...flags, '--against', harmless, ...NO_WALKS);
     expect(oneLine(out)).toMatch(/also violates I-\w+ in this run/);
     expect(out).not.toMatch(/consulted|makes the difference/);
+    expect((await hunt('--runs', '1')).out).toContain('add `--against`');
+  },
+);
 
+inFullRun(() => {
+  test("an installed package's finding says that the other checkout doesn't have it", () => {
     // The copy is like an installed package, and has a bug of its own.
     const edited = buildWith('server/tree/znode.ts', 'numChildren: node.children.length', 'numChildren: node.children.length + 1').folder;
     const huntThere = (...more: string[]): string =>
@@ -105,9 +111,8 @@ test(
     );
     expect(huntThere()).toMatch(/^(?!.*--against).*false alarm/);
     expect(huntThere('--invariant', 'I-LEAD')).toMatch(/^No violations found(?!.*--against)/);
-    expect((await hunt('--runs', '1')).out).toContain('add `--against`');
-  },
-);
+  });
+});
 
 test('a rule that every run consults gets a scenario only if it changes that one', async () => {
   const suggestionFor = async (code: string) => (await jsonOf(...bugFlags(code), '--runs', '2', '--no-shrink')).untested?.[0]?.suggestion;

@@ -9,6 +9,7 @@ import { zablab } from '../../support/command-line.ts';
 import { buildWith } from '../../support/edited-build.ts';
 import { newFolder } from '../../support/folder.ts';
 import { longBecause } from '../../support/long-test.ts';
+import { inFullRun } from '../../support/sample.ts';
 
 const hunt = (...flags: string[]) => zablab(['hunt', ...flags, ...(flags.includes('--merge') ? [] : ['--jobs', '1'])]);
 const jsonOf = async (...flags: string[]): Promise<HuntJson> => huntJson.parse(JSON.parse((await hunt(...flags, '--json')).out));
@@ -121,10 +122,8 @@ test('--against says so if the other checkout has the edit too', async () => {
   expect(out).not.toContain('SCENARIO');
 });
 
-test(
-  "--against leaves out walks if the other checkout has none, because they'd pass for the edit's effect",
-  longBecause('it starts another build twice'),
-  async () => {
+inFullRun(() => {
+  test("--against leaves out walks if the other checkout has none, because they'd pass for the edit's effect", async () => {
     const { folder } = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false');
     const withoutWalks = `import { parentPort } from 'node:worker_threads';
     parentPort.on('message', ({ settings }) => parentPort.postMessage({ hashes: [settings.strategy === 'walks' ? 'crash' : '1 1'] }));`;
@@ -134,8 +133,8 @@ test(
     expect(err).toContain("doesn't take walks");
     expect(JSON.parse(out).rareStates).toHaveProperty('lasting run added');
     expect(JSON.parse(out).rareStates).not.toHaveProperty('walks added');
-  },
-);
+  });
+});
 
 test("--against refuses a folder that can't repeat the runs", longBecause('it starts another build for each refusal'), async () => {
   const { folder } = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false');

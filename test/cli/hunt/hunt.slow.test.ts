@@ -13,6 +13,7 @@ import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 import { longBecause } from '../../support/long-test.ts';
 import { expectTexts } from '../../support/messages.ts';
+import { inFullRun } from '../../support/sample.ts';
 
 const ALONE = ['--jobs', '1'] as const;
 
@@ -290,10 +291,8 @@ test('hunt skips and lists seeds that crash every worker thread', longBecause('i
   expect(status).toBe(1);
 });
 
-test(
-  'hunt gets the same results with two worker threads as with one job',
-  longBecause('each new thread compiles the simulator'),
-  async () => {
+inFullRun(() => {
+  test('hunt gets the same results with two worker threads as with one job', async () => {
     const argv = ['hunt', '--json', '--seeds', '1..18', '--strategy', 'episodes'];
     const { stdout } = spawnSync(process.execPath, ['src/cli/zablab.mjs', ...argv, '--jobs', '2'], { encoding: 'utf8' });
     const [both, one] = [stdout, (await zablab([...argv, ...ALONE])).out].map((text) => {
@@ -302,8 +301,8 @@ test(
     });
     expect(both?.chunks).toHaveLength(2);
     expect(both).toEqual(one);
-  },
-);
+  });
+});
 
 test('hunt uses the ensemble and mutations of a scenario file', async () => {
   const { out, code } = await zablab(['hunt', 'bugs/zookeeper-2845', '--json', '--no-shrink', ...ALONE]);

@@ -7,7 +7,7 @@ import type { HuntJson } from '../../../src/cli/hunt/json.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 import { longBecause } from '../../support/long-test.ts';
-import { IS_FULL_RUN, repeats, sampleOf } from '../../support/sample.ts';
+import { inFullRun, IS_FULL_RUN, repeats, sampleOf } from '../../support/sample.ts';
 
 function hunt(flags: readonly string[], interruptAt?: string): Promise<{ out: string; err: string }> {
   return new Promise((resolve) => {
@@ -44,10 +44,12 @@ test.for(sampleOf(HUNTS_OF_TWO_BUGS, 1))(
   },
 );
 
-test("Ctrl-C while a release's runs are minimized keeps every bug", longBecause('it hunts a release in a new process'), async () => {
-  const { out, err } = await hunt(['--preset', '3.6.2', '--runs', '3', '--jobs', '2', '--level', 'detail'], 'Minimizing');
-  expect(out.match(/^ {2}Cause: /gm)).toHaveLength(Number(/^Minimizing (\d) failing runs/.exec(err)![1]));
-  expect(out).toContain("isn't minimized");
+inFullRun(() => {
+  test("Ctrl-C while a release's runs are minimized keeps every bug", async () => {
+    const { out, err } = await hunt(['--preset', '3.6.2', '--runs', '3', '--jobs', '2', '--level', 'detail'], 'Minimizing');
+    expect(out.match(/^ {2}Cause: /gm)).toHaveLength(Number(/^Minimizing (\d) failing runs/.exec(err)![1]));
+    expect(out).toContain("isn't minimized");
+  });
 });
 
 /** Returns the headings of the harms, each with its bugs. */

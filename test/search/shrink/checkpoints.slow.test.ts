@@ -9,7 +9,7 @@ import { runShrinkCandidate } from '../../../src/search/shrink/oracle.ts';
 import { prepareShrinkJob } from '../../../src/search/shrink/shrink.ts';
 import { withExtendedEndTime, withoutMutations } from '../../../src/search/shrink/state.ts';
 import { longBecause } from '../../support/long-test.ts';
-import { repeats } from '../../support/sample.ts';
+import { repeats, sampleOf } from '../../support/sample.ts';
 
 const editLines = (edit: (lines: readonly PlainMapping[], i: number) => PlainMapping[]) => (document: PlainMapping, i: number) =>
   withScriptLines(document, edit(scriptLinesOf(document), i));
@@ -26,11 +26,13 @@ const EDITS: readonly ((document: PlainMapping, i: number) => PlainMapping)[] = 
   withoutMutations,
 ];
 
-test.for([
+const FINDS = [
   ['ZOOKEEPER-4643', 'I-LOSS', 'quorums', 2],
   ['watch-not-rearmed', 'I-WLOST', 'full', 1],
   ['snapshot-read-uncommitted', 'I-REC', 'full', 15],
-] as const)(
+] as const;
+
+test.for(sampleOf(FINDS, 1))(
   'checkpoints save events, and change no result: %s',
   longBecause('it runs each candidate twice'),
   ([bug, property, strategy, seed], { onTestFinished }) => {
@@ -39,7 +41,7 @@ test.for([
     );
     const { best, wanted, least, checkpoints } = prepareShrinkJob(find!.repro!, 'found.yaml')!.shrinking;
     const line = fc.nat(scriptLinesOf(best).length - 1);
-    const cases = fc.sample(fc.noBias(fc.tuple(fc.constantFrom(...EDITS), line, fc.constantFrom(700, 9000, 9000))), repeats(400, 25));
+    const cases = fc.sample(fc.noBias(fc.tuple(fc.constantFrom(...EDITS), line, fc.constantFrom(700, 9000, 9000))), repeats(400, 40));
     const runAll = (saved: typeof checkpoints | null) =>
       cases.map(([edit, i, eventsMax]) => runShrinkCandidate(edit(withExtendedEndTime(best, least.at), i), wanted, eventsMax, saved));
 
