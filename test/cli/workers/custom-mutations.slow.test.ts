@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
+import { longBecause } from '../../support/long-test.ts';
 
 const MINE = `import { better } from './better.ts';
 import type { Mutation } from 'zablab';
-import { longBecause } from '../../support/long-test.ts';
 interface Vote { readonly leader: number }
 export default {
   id: 'highest-id',
