@@ -156,23 +156,21 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('completion shows its whole help inside the editor, and Tab inserts the example', async () => {
-      const page = await openAt(100);
-      await openScript(page);
-      await rewrite(page, 'name: mine\nscript:\n  - kill: leader\n');
-      await page.keyboard.type('  - lin');
-      const help = page.locator('.cm-help', { hasText: 'loss: 30%' });
-      await help.waitFor();
-      await saveScreenshot(page, 'script-completion');
-      const [inner, outer] = [(await help.boundingBox())!, (await page.locator('.editor').boundingBox())!];
-      expect(inner.width).toBeGreaterThan(250);
-      expect(inner.x + inner.width).toBeLessThanOrEqual(outer.x + outer.width);
-      await page.keyboard.press('Tab');
-      await expect.poll(() => shown(page)).toContain('- link: { from: s1, to: s2, latency: 50ms, loss: 30% }');
-      await editor(page).getByText('kill', { exact: true }).hover();
-      await page.locator('.cm-help', { hasText: VERBS_BY_NAME.kill.description }).waitFor();
-    });
+  test('completion shows its whole help inside the editor, and Tab inserts the example', EDITS, async () => {
+    const page = await openAt(100);
+    await openScript(page);
+    await rewrite(page, 'name: mine\nscript:\n  - kill: leader\n');
+    await page.keyboard.type('  - lin');
+    const help = page.locator('.cm-help', { hasText: 'loss: 30%' });
+    await help.waitFor();
+    await saveScreenshot(page, 'script-completion');
+    const [inner, outer] = [(await help.boundingBox())!, (await page.locator('.editor').boundingBox())!];
+    expect(inner.width).toBeGreaterThan(250);
+    expect(inner.x + inner.width).toBeLessThanOrEqual(outer.x + outer.width);
+    await page.keyboard.press('Tab');
+    await expect.poll(() => shown(page)).toContain('- link: { from: s1, to: s2, latency: 50ms, loss: 30% }');
+    await editor(page).getByText('kill', { exact: true }).hover();
+    await page.locator('.cm-help', { hasText: VERBS_BY_NAME.kill.description }).waitFor();
   });
 
   test('each click adds a script line, and the saved file reproduces the run elsewhere', EDITS, async () => {

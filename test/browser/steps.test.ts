@@ -128,15 +128,15 @@ suite('browser', findChromium(), (chromium) => {
       const page = await openAt(100, 'services/barrier', LAPTOP);
       await expect.poll(() => isInView(page.locator('.story-about'))).toBe(true);
     });
+  });
 
-    test('a client’s timer stays on one line, within the room that the layout keeps for it', async () => {
-      const page = await open('#s=basics/first-steps&e=1', LAPTOP);
-      const script = '[{ until: all serving }, { until: alice is connected }, { partition: [[s3, alice]] }, { alice: create /a }]';
-      await dropText(page, `name: Cut off\nclients: [{ name: alice, servers: s3, timeout: 30s }]\nscript: ${script}`);
-      await titled(page, 'Cut off').waitFor();
-      await runCommand(page, '5s');
-      const timer = page.locator('.countdown.is-for-client', { hasText: /read timeout\s*1\d\.\d s/ });
-      expect((await timer.boundingBox())?.height).toBeLessThanOrEqual(24);
-    });
+  test('a client’s timer stays on one line, within the room that the layout keeps for it', async () => {
+    const page = await open('#s=basics/first-steps&e=1', LAPTOP);
+    const script = '[{ until: all serving }, { until: alice is connected }, { partition: [[s3, alice]] }, { alice: create /a }]';
+    await dropText(page, `name: Cut off\nclients: [{ name: alice, servers: s3, timeout: 30s }]\nscript: ${script}`);
+    await titled(page, 'Cut off').waitFor();
+    await runCommand(page, '5s');
+    const timer = page.locator('.countdown.is-for-client', { hasText: /read timeout\s*1\d\.\d s/ });
+    expect((await timer.boundingBox())?.height).toBeLessThanOrEqual(24);
   });
 });
