@@ -12,6 +12,8 @@ import { runJson, runsJson } from '../../../src/cli/run/run-json.ts';
 import { runExperiment } from '../../../src/index.ts';
 import { zablab, type Ran } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
+import { longBecause } from '../../support/long-test.ts';
+import { sampleOf } from '../../support/sample.ts';
 
 const TEXT = readFileSync('test/kept/experiment.yaml', 'utf8');
 const LAUNCHER = resolve('src/cli/zablab.mjs');
@@ -28,20 +30,25 @@ function built(...argv: string[]): Ran {
   return { code: status ?? -1, out: stdout, err: stderr };
 }
 
-test('any number of jobs gives the same table, CSV, and plot, and so does the library', async () => {
-  const [one, three] = ['1', '3'].map((jobs) => ({
-    ...built('run', 'x.yaml', '--jobs', jobs, '--csv', 'x.csv', '--plot', 'x.svg'),
-    files: ['x.csv', 'x.svg'].map((name) => readFileSync(join(folder, name), 'utf8')),
-  }));
-  expect(three).toEqual(one);
-  expect(one).toMatchObject({ code: 1, err: '' });
-  await expect(one!.out).toMatchFileSnapshot('../../golden/cli/run-experiment.txt');
-  const result = await runExperiment(TEXT);
-  expect([result.csv(), result.svg()]).toEqual(one!.files);
-  expect(result.svg()).toMatch(/Paused: s3[^]*becomes the leader[^]*Confirmed after/);
-});
+test(
+  'any number of jobs gives the same table, CSV, and plot, and so does the library',
+  longBecause('each worker thread compiles the simulator'),
+  async () => {
+    // The library runs one job, so CI starts the command only with three.
+    const [three, ...others] = sampleOf(['3', '1'], 1).map((jobs) => ({
+      ...built('run', 'x.yaml', '--jobs', jobs, '--csv', 'x.csv', '--plot', 'x.svg'),
+      files: ['x.csv', 'x.svg'].map((name) => readFileSync(join(folder, name), 'utf8')),
+    }));
+    for (const other of others) expect(other).toEqual(three);
+    expect(three).toMatchObject({ code: 1, err: '' });
+    await expect(three!.out).toMatchFileSnapshot('../../golden/cli/run-experiment.txt');
+    const result = await runExperiment(TEXT);
+    expect([result.csv(), result.svg()]).toEqual(three!.files);
+    expect(result.svg()).toMatch(/Paused: s3[^]*becomes the leader[^]*Confirmed after/);
+  },
+);
 
-test('the command beside each run repeats exactly that run', async () => {
+test('the command beside each run repeats exactly that run', longBecause('each worker thread compiles the simulator'), async () => {
   const { runs } = experimentJson.parse(JSON.parse(built('run', 'x.yaml', '--json', '--preset', '3.9.1', '--seeds', '5..6').out));
   expect(new Set(runs.map(({ traceHash }) => traceHash)).size).toBe(4);
   for (const { replay, traceHash, measurements, ok } of runs) {
@@ -51,7 +58,7 @@ test('the command beside each run repeats exactly that run', async () => {
   }
 });
 
-test("a folder's experiments run in full, and count as one result each", () => {
+test("a folder's experiments run in full, and count as one result each", longBecause('each worker thread compiles the simulator'), () => {
   const { code, out } = built('run', '.', '--json', '--set', 'fault=kill');
   const { runs, experiments } = runsJson.parse(JSON.parse(out));
   expect([code, runs.length, experiments.map((each) => each.runs.length)]).toEqual([0, 0, [3]]);

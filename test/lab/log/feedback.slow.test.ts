@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { checkProgram } from '../../../src/lab/replicated-log/check-program.ts';
 import { gradeLogSteps, LOG_LAB } from '../../../src/lab/replicated-log/log-lab.ts';
+import { listRawEvents } from '../../../src/lab/replicated-log/narration.ts';
 import { generateRunPlan } from '../../../src/lab/replicated-log/plan.ts';
 import type { StudentProcessProvider } from '../../../src/lab/replicated-log/protocol.ts';
 import { executePlan } from '../../../src/lab/replicated-log/run.ts';
@@ -114,4 +115,11 @@ test("a duplicate's line says so", () => {
   const duplicates = [...run.deliveries.values()].flatMap((arrivals) => arrivals.slice(1));
   const marked = run.events.flatMap((event, i) => (describeTraceEvent(run, event).includes('(a duplicate, sent') ? [i + 1] : []));
   expect([marked.length > 0, marked]).toEqual([true, duplicates.sort((a, b) => a - b)]);
+});
+
+test("the full list of events names a broadcast once, and doesn't call a first request a retry", () => {
+  const events = listRawEvents(executePlan({ ...generateRunPlan(4, 2), faults: [] }, inProcess(RAFT)));
+
+  expect(events.find((text) => text.includes('sends'))?.match(/sends .*/g)).toEqual([expect.stringMatching(/ to s\d, s\d/)]);
+  expect(events.find((text) => /from c\d/.test(text.split('\n')[0]!))).not.toContain('a retry');
 });
