@@ -290,7 +290,10 @@ const MISTAKES = [
   ['lock', 'Lose', /No process (?:has )?completed any turns (?:since|after)/],
 ] as const;
 
-test.for(everyNth(MISTAKES, 2, 1))('%s has a button that shows its mistake, but only without its safeguard', ([name, label, sentence]) => {
+/** CI keeps every mistake that only the card reports, and one that violates an invariant. */
+const SAMPLED_MISTAKES = sampleWhere(MISTAKES, ([name, , sentence]) => sentence !== null || name === 'configuration');
+
+test.for(SAMPLED_MISTAKES)('%s has a button that shows its mistake, but only without its safeguard', ([name, label, sentence]) => {
   const text = name === 'new' ? NEW_APPLICATION_SOURCE : appText(name);
   const { lines } = runInfo(play(text)).tries.find((each) => each.text.includes(label))!;
   const press = (scenario: string) => play(scenario, 5, ...lines.map(({ verb, value }) => ({ [verb]: value })), 32);
