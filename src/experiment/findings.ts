@@ -36,16 +36,12 @@ const SEEDS_NAMED_MAX = 5;
  * shows, and one finding names the seeds that fail there.
  */
 export function listRemarks(summary: Summary): Finding[] {
-  const { runs } = summary;
   const isMeasured = listAsked(summary).length > 0;
   const isTabulated = (run: RunOutcome, text: string): boolean =>
     run.failedLines.includes(text) || (!isMeasured && run.lines.some(({ expected }) => expected === text));
-  // An error that only some runs get is a result, and not a slip in the script.
-  const isSlip = ({ kind, place, text }: RunWarning): boolean =>
-    kind !== 'unchecked-failure' || place.line === 0 || runs.every(({ warnings }) => warnings.some((each) => each.text === text));
   const expectations = listExpectations(summary, (run, text) => !isTabulated(run, text));
   return [
-    ...listWarnings(summary, isSlip),
+    ...listWarnings(summary),
     ...expectations.filter(({ status }) => isMeasured || status !== 'passed'),
     ...listInvariants(summary),
     ...describeFailingSeeds(summary, (run) => run.unmet.some((text) => isTabulated(run, text) && !run.excused.includes(text))),
@@ -71,10 +67,18 @@ function nameSeeds(runs: readonly RunOutcome[], total: number): string {
   return `${runs.length === 1 ? 'Seed' : 'Seeds'} ${joinWithAnd(runs.map(({ seed }) => seed))}`;
 }
 
-function listWarnings(summary: Summary, isWanted: (warning: RunWarning) => boolean): Finding[] {
+/** Returns the distinct warnings that are worth printing. An error that only some runs get is a result, and not a slip in the script. */
+export function listSlips(summary: Summary): RunWarning[] {
+  const isInEveryRun = (text: string): boolean => summary.runs.every(({ warnings }) => warnings.some((each) => each.text === text));
+  return listDistinctWarnings(summary).filter(
+    ({ kind, place, text }) => kind !== 'unchecked-failure' || place.line === 0 || isInEveryRun(text),
+  );
+}
+
+function listWarnings(summary: Summary): Finding[] {
   const wanted = new Set(
-    listDistinctWarnings(summary)
-      .filter((each) => each.explains === undefined && isWanted(each))
+    listSlips(summary)
+      .filter(({ explains }) => explains === undefined)
       .map(describeWarning),
   );
   return [

@@ -9,7 +9,7 @@
  *     await ensemble.untilServing();
  *     await ensemble.stop();
  */
-import type { Fault } from '../library/simulate-types.d.ts';
+import type { Fault } from '../library/simulate-types.js';
 
 /** Options of `startEnsemble`. Servers are named s1, s2, and so on, and a role such as `leader` means whichever server has it now. */
 export interface EnsembleOptions {

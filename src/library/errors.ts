@@ -75,8 +75,19 @@ export function describeLink(link: string): string {
   return `Open it in the web UI${link.startsWith(LOCAL_WEB_UI_URL) ? ' (start it with `npx zablab page`)' : ''}: ${link}`;
 }
 
-/** Gives an error a text that's made when it's first read. Test runners may overwrite it. */
-export function defineLazily(error: Error, key: keyof Error, make: () => string): void {
+/** Gives an error a `cause` whose text is made when it's first read. That takes a replay, which a test that expects the error shouldn't pay for. */
+export function addLazyCause(error: Error, name: string, describe: () => string): void {
+  const cause = new Error();
+  // V8 reads the message when the stack is replaced, so the stack goes first.
+  defineLazily(cause, 'stack', () => `${name}: ${cause.message}`);
+  defineLazily(cause, 'name', () => name);
+  defineLazily(cause, 'message', describe);
+
+  Object.defineProperty(error, 'cause', { value: cause, writable: true, configurable: true });
+}
+
+/** Test runners may overwrite the text. */
+function defineLazily(error: Error, key: keyof Error, make: () => string): void {
   let text: string | undefined;
   const set = (value: unknown): unknown => Object.defineProperty(error, key, { value, writable: true, configurable: true });
   Object.defineProperty(error, key, { get: () => (text ??= make()), set, configurable: true });

@@ -6,7 +6,7 @@ import { truncateText } from '../base/text.ts';
 import { operationText } from '../text/narration/operations.ts';
 import type { Submission } from '../zookeeper/client/items.ts';
 import type { ZooKeeperError } from './client/requests.ts';
-import { defineLazily, describeLink, describeMoment } from './errors.ts';
+import { addLazyCause, describeLink, describeMoment } from './errors.ts';
 import type { ProgramRuntime } from './runtime.ts';
 import type { ReplayInput } from './violation-evidence.ts';
 
@@ -51,15 +51,5 @@ export async function addCallContext(thrown: unknown, runtime: ProgramRuntime, r
       ...(input === null ? [] : [describeLink(run.link())]),
     ].join('\n');
   };
-  Object.defineProperty(error, 'cause', { value: makeLazyError(describe), writable: true, configurable: true });
-}
-
-/** The text takes an export and a replay, which a test that expects the error shouldn't pay for. */
-function makeLazyError(describe: () => string): Error {
-  const error = new Error();
-  // V8 reads the message when the stack is replaced, so the stack goes first.
-  defineLazily(error, 'stack', () => `FailedCall: ${error.message}`);
-  defineLazily(error, 'name', () => 'FailedCall');
-  defineLazily(error, 'message', describe);
-  return error;
+  addLazyCause(error, 'FailedCall', describe);
 }

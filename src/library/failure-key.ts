@@ -1,7 +1,6 @@
 /** Decides whether two runs fail in the same way: by the same property, or by the same error at the same line. Numbers in messages may differ. */
 import { Violation, type ViolationRecord } from './errors.ts';
 import { firstUserFrame } from './stack-frames.ts';
-import { timeoutOf } from './timeout.ts';
 
 export interface TestFailure {
   /** The violated property; null if there is none. */
@@ -16,8 +15,7 @@ export function failureKey({ violation, error }: TestFailure): string {
   return violation.cause === undefined ? violation.property : `${violation.property}: ${errorKey(violation.cause)}`;
 }
 
-function errorKey(thrown: unknown): string {
-  const error = timeoutOf(thrown)?.brief ?? thrown;
+function errorKey(error: unknown): string {
   if (error instanceof Violation) return error.property;
   if (!(error instanceof Error)) return `thrown: ${maskVaryingParts(String(error))}`;
   return `${error.name}: ${maskVaryingParts(error.message)} ${firstUserFrame(error.stack ?? '')}`;

@@ -13,8 +13,11 @@ import { randomFaultSource, FAULT_KINDS, isRecoveryAction, describeLinkFault, re
 import { failureKey } from './failure-key.ts';
 import { ProgramSimulation, createRuntime, buildViolation } from './simulate.ts';
 import { listRestartable, OPTIONAL_FAULT_KINDS } from './client-faults.ts';
-import { timeoutOf } from './timeout.ts';
-import { makeWarningPrinter } from './warning-printer.ts';
+import { readOptions } from './options.ts';
+import { findCaller } from './stack-frames.ts';
+import { takeTimeoutExplanation } from './timeout.ts';
+import { addExposure, NO_EXPOSURE, unmetFaultsWarning } from './unmet-faults.ts';
+import { makeWarningPrinter, printWarning } from './warning-printer.ts';
 import type { SeedsSetup, Simulation } from './simulate-types.d.ts';
 import type { ProgramRuntime } from './runtime.ts';
 import { loadPrograms } from './sandbox/load-programs.ts';
@@ -35,7 +38,9 @@ interface TestAttempt extends Pick<SeedRun<unknown>, 'stage' | 'violationOf'> {
   readonly failure: { readonly error: unknown } | null;
 }
 
-export async function forSeeds(seeds: Seeds, { faults, ...options }: SeedsSetup, test: (sim: Simulation) => Promise<void>): Promise<void> {
+export async function forSeeds(seeds: Seeds, given: SeedsSetup, test: (sim: Simulation) => Promise<void>): Promise<void> {
+  const { faults, ...options } = readOptions(given, ['faults']);
+  const caller = findCaller();
   if (typeof options.scenario === 'string') await loadPrograms(options.scenario);
   const open = (seed: number | string): SeedRun<Simulation> => {
     const runtime = createRuntime({ ...options, seed });
@@ -43,25 +48,28 @@ export async function forSeeds(seeds: Seeds, { faults, ...options }: SeedsSetup,
       buildViolation(runtime, violated, options.page, cause);
     return { stage: runtime, sim: new ProgramSimulation(runtime, options.page), violationOf: violation };
   };
-  return searchSeeds({ seeds, faults }, open, test);
+  return searchSeeds({ seeds, faults, caller }, open, test);
 }
 
 interface SeedSearchOptions {
   readonly seeds: Seeds;
   /** Kinds of faults to draw; undefined for the default ones. */
   readonly faults: SeedsSetup['faults'];
+  /** The test's file and line. */
+  readonly caller: string;
 }
 
 /** Implements `forSeeds` for any kind of simulation. `open` creates one for a seed. */
 export async function searchSeeds<S extends Pick<Simulation, 'check'>>(
-  { seeds, faults }: SeedSearchOptions,
+  { seeds, faults, caller }: SeedSearchOptions,
   open: (seed: number | string) => SeedRun<S>,
   test: (sim: S) => Promise<void>,
 ): Promise<void> {
   checkFunctionArgument('forSeeds', test);
   validateFaultKinds(faults);
   const printer = makeWarningPrinter();
-  let isFirst = true;
+  let exposure = NO_EXPOSURE;
+
   for (const seed of typeof seeds === 'number' ? Array.from({ length: seeds }, (_, i) => i + 1) : seeds) {
     const run = (repeated: readonly TimedFault[] | null): Promise<TestAttempt> => {
       const opened = open(seed);
@@ -71,12 +79,17 @@ export async function searchSeeds<S extends Pick<Simulation, 'check'>>(
       runtime.setFaultSource(repeated === null ? randomFaultSource(runtime, faults) : replayFaultSource(repeated));
       return tryOnce(opened, test);
     };
+
     const tried = await run(null);
-    if (isFirst) await checkDeterminism(tried.stage, async () => (await run(null)).stage);
-    isFirst = false;
+    if (exposure.runs === 0) await checkDeterminism(tried.stage, async () => (await run(null)).stage);
     if (tried.failure !== null) throw await minimizeFaults(tried, run);
+
     if (faults?.includes('crash-client') === true) warnIfNothingCanCrash(tried.stage);
+    exposure = addExposure(exposure, tried.stage);
   }
+
+  const warning = unmetFaultsWarning(exposure, faults);
+  if (warning !== null) printWarning({ ...warning, caller });
 }
 
 /** Throws a TypeError for an unknown kind. */
@@ -175,8 +188,7 @@ function keyOf({ failure, stage: { violation: violated } }: TestAttempt): string
 }
 
 function failureOf({ stage: runtime, failure, violationOf: violation }: TestAttempt): Promise<Violation> {
-  const timeout = timeoutOf(failure?.error);
-  const error = timeout?.brief ?? failure?.error;
+  const error = failure?.error;
   const { now, ensemble, faults, violation: violated } = runtime;
   const text = error instanceof Error ? error.message : String(error);
   const found: ViolationRecord = violated ?? { property: 'test', sentence: text, event: ensemble.world.events, at: now / 1000 };
@@ -185,7 +197,7 @@ function failureOf({ stage: runtime, failure, violationOf: violation }: TestAtte
     ({ at, what }) => `${formatDuration(at)} ${typeof what === 'string' ? describeLinkFault(what) : describeAction(what, names)}`,
   );
   const sentence = `${found.sentence}\n${faultLines.length === 0 ? 'No faults were needed' : `Faults: ${faultLines.join(', ')}`}`;
-  const why = (violated === null ? timeout : timeoutOf(violated.cause))?.explain() ?? '';
+  const why = takeTimeoutExplanation(violated === null ? error : violated.cause);
   runtime.violation = found;
   return violation({ ...found, sentence, why }, error instanceof Violation ? undefined : error); // as a cause, a Violation would repeat the same message
 }

@@ -2,7 +2,7 @@
 import type { Verbs } from './verbs.generated.js';
 import type { Target, Command, Duration, ErrorCode, Known } from './names.generated.js';
 
-interface Modifiers {
+export interface Modifiers {
   /** Runs the line no earlier than this time. */
   readonly at?: Duration;
   /** How long to wait for the condition or the reply. Default: 60s. */
@@ -23,7 +23,7 @@ interface Modifiers {
   readonly off?: boolean;
 }
 
-type Line<Verb extends keyof Verbs, Modifier extends keyof Modifiers> = Pick<Verbs & Modifiers, Verb | Modifier>;
+export type Line<Verb extends keyof Verbs, Modifier extends keyof Modifiers> = Pick<Verbs & Modifiers, Verb | Modifier>;
 
 /** A script line that acts at once. */
 export type Fault =
@@ -78,7 +78,7 @@ export type Fault =
   | Line<'calm', never>
   | Line<'recover', never>;
 
-type VerbLine =
+export type VerbLine =
   | Line<'start', 'at' | 'off' | 'as'>
   | Line<'stop', 'at' | 'off' | 'as' | 'for'>
   | Line<'kill', 'at' | 'off' | 'as' | 'for'>
@@ -135,12 +135,12 @@ type VerbLine =
   | Line<'say', 'at' | 'off'>;
 
 /** If the clients' names are unknown, any key can be one. */
-type OperationLine<Name extends string> = Pick<Modifiers, 'at' | 'within' | 'as' | 'size' | 'expect' | 'async' | 'off'> & {
+export type OperationLine<Name extends string> = Pick<Modifiers, 'at' | 'within' | 'as' | 'size' | 'expect' | 'async' | 'off'> & {
   // oxlint-disable-next-line typescript/no-redundant-type-constituents -- Editors suggest the commands.
   readonly [Client in Name | `${Name}${number}` | `$${string}`]?: string extends Name ? Command | Modifiers[keyof Modifiers] : Command;
 };
 
-interface RepeatLine<Name extends string> extends Pick<Modifiers, 'off'> {
+export interface RepeatLine<Name extends string> extends Pick<Modifiers, 'off'> {
   /** Runs `do` this many times, or once for each name. $it is the number or the name. */
   readonly repeat: number | Target | ReadonlyArray<Target>;
   readonly do: ScriptLine<Name> | ReadonlyArray<ScriptLine<Name>>;

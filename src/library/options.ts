@@ -7,6 +7,7 @@ import { formatScenarioYaml } from '../scenario/format.ts';
 import { isRecord } from '../scenario/yaml-text.ts';
 import type { RunOptions } from '../simulation/run-scenario.ts';
 import { CLIENT_KEYS, scenarioDocumentSchema, SETTING_SCHEMAS, type WrittenDocument } from '../scenario/document.ts';
+import { withInherited } from './inherited-options.ts';
 import type { ScenarioClient, Mutation as MutationOption, Setup } from './simulate-types.d.ts';
 
 /** The keys of a scenario that belong to experiments, sandboxed code, saved runs, and lessons. */
@@ -45,6 +46,11 @@ export interface ParsedSimulateOptions {
   readonly options: RunOptions;
 }
 
+/** Returns a plain copy of an entry point's options. `more` names those that it has beyond a `Setup`'s. */
+export function readOptions<T extends object>(options: T, more: readonly string[] = []): T {
+  return withInherited(options, [...Object.keys(SIMULATE_OPTION_KEYS), ...more]);
+}
+
 /** Throws a TypeError for an unknown option, and an InputError for an impossible ensemble. */
 export function parseSimulateOptions(options: Setup): ParsedSimulateOptions {
   const fileOnly = Object.keys(options).find((key) => FILE_ONLY_KEYS.includes(key));
@@ -77,13 +83,15 @@ export function parseSimulateOptions(options: Setup): ParsedSimulateOptions {
 
 export function parseAddedClient(client: string | ScenarioClient): ScenarioClient {
   if (typeof client === 'string') return { name: client };
-  checkOptionKeys('a client', client, ADDED_CLIENT_KEYS);
-  return withoutUndefined(client);
+
+  const options = withInherited(client, Object.keys(ADDED_CLIENT_KEYS));
+  checkOptionKeys('a client', options, ADDED_CLIENT_KEYS);
+  return withoutUndefined(options);
 }
 
 /** Writes a scenario's data as a file, so that its run can be shared. */
 export function scenarioText(scenario: object): string {
-  return formatScenarioYaml(withoutUndefined({ ...scenario }));
+  return formatScenarioYaml(withoutUndefined({ ...withInherited(scenario, Object.keys(scenarioDocumentSchema.shape)) }));
 }
 
 function optionsToScenario(options: Setup): string {
@@ -122,7 +130,7 @@ function withoutUndefined<T extends object>(data: T): T {
   return JSON.parse(JSON.stringify(data)) as T;
 }
 
-function keySet(keys: readonly string[]): Readonly<Record<string, true>> {
+export function keySet(keys: readonly string[]): Readonly<Record<string, true>> {
   return Object.fromEntries(keys.map((key) => [key, true]));
 }
 

@@ -1,5 +1,6 @@
 /** `runExperiment`: runs a scenario over its settings and seeds in this thread, with the same results as `zablab run`. */
 import { countRuns, parseExperiment, runKeyAt, settingAt, type Experiment, type RunKey } from '../experiment/experiment.ts';
+import { describeWarning, listSlips } from '../experiment/findings.ts';
 import { buildResultsJson } from '../experiment/json.ts';
 import { measureRun, type RunOutcome } from '../experiment/outcome.ts';
 import { formatExperimentSvg } from '../experiment/plot/experiment-svg.ts';
@@ -17,7 +18,7 @@ import { checkOptionKeys, checkFunctionArgument } from './client/arguments.ts';
 import type { ExperimentOptions, ExperimentResult, Scenario } from './simulate-types.d.ts';
 import { loadedFileOf } from './load-scenario.ts';
 import { scenarioText } from './options.ts';
-import { isAboutIdleFault, makeWarningPrinter } from './warning-printer.ts';
+import { printWarning } from './warning-printer.ts';
 import { loadPrograms } from './sandbox/load-programs.ts';
 import { asSingleRun } from '../experiment/edit.ts';
 
@@ -42,7 +43,7 @@ export async function runExperiment(given: string | Scenario, options: Experimen
   }
   const summary = withBlame(summarize(experiment, outcomes));
   const results = buildResultsJson(summary, ({ setting, seed }) => ({ scenario: asSingleRun(settingAt(experiment, setting).text, seed) }));
-  printIdleFaults(scenario, outcomes);
+  printWarnings(scenario, summary);
 
   const explanations = results.ok ? null : await import('./explanations.ts');
   const file = isText ? (loadedFileOf(scenario) ?? 'scenario') : experiment.file;
@@ -83,10 +84,10 @@ function textOf(scenario: string | Scenario): string {
   throw new TypeError(`runExperiment: the scenario must be YAML text or a plain object, but got ${type}`);
 }
 
-function printIdleFaults(source: string, outcomes: readonly RunOutcome[]): void {
-  const print = makeWarningPrinter();
-  for (const { warnings, seed } of outcomes) {
-    for (const warning of warnings.filter(isAboutIdleFault)) print(warning, { source, seed });
+function printWarnings(source: string, summary: Summary): void {
+  for (const warning of listSlips(summary)) {
+    const first = summary.runs.find(({ warnings }) => warnings.some((each) => describeWarning(each) === describeWarning(warning)));
+    printWarning(warning, first === undefined ? { source } : { source, seed: first.seed });
   }
 }
 

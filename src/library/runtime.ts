@@ -31,7 +31,6 @@ import type { TimedFault, FaultSource } from './faults.ts';
 import { afterRealTime, waitForPendingPromises } from './settle.ts';
 import { VirtualTimerQueue } from './timers.ts';
 import { TestWarnings } from './test-warnings.ts';
-import { timeoutOf } from './timeout.ts';
 import { ClientCalls } from './client-calls.ts';
 import { clientRefAt } from '../ensemble/memory.ts';
 import { reportAt } from '../ensemble/with-program.ts';
@@ -105,6 +104,8 @@ export class ProgramRuntime {
   #isStirred = true;
   violation: ViolationRecord | null = null;
   #source: FaultSource | null = null;
+  /** When the source of faults was set and removed. */
+  #exposure = { from: 0, to: Infinity };
   /** Injected faults that had an effect. */
   readonly faults: TimedFault[] = [];
 
@@ -180,7 +181,14 @@ export class ProgramRuntime {
 
   /** Sets the source of faults; null for no further faults. */
   setFaultSource(source: FaultSource | null): void {
+    if (source !== null) this.#exposure = { from: this.now, to: Infinity };
+    else if (this.#source !== null) this.#exposure.to = this.now;
     this.#source = source;
+  }
+
+  /** The virtual time for which the run has had a source of faults. */
+  get exposedUs(): number {
+    return Math.min(this.now, this.#exposure.to) - this.#exposure.from;
   }
 
   on(type: string, listener: (node: number, note: EventNote) => void): () => void {
@@ -259,7 +267,7 @@ export class ProgramRuntime {
   }
 
   failProgram(client: string, error: unknown): void {
-    this.#break('a program failed', `${client}'s program failed: ${String(timeoutOf(error)?.brief ?? error)}`, error);
+    this.#break('a program failed', `${client}'s program failed: ${String(error)}`, error);
   }
 
   /** The violation's cause has the stack trace. */

@@ -286,7 +286,7 @@ export interface EnsembleSettings {
   readonly [groupOrWeight: `${"group" | "weight"}.${number}`]: string | number;
 }
 
-type NotePattern = { readonly note?: NoteType; readonly at?: Target } & Readonly<Record<string, string | number | boolean>>;
+export type NotePattern = { readonly note?: NoteType; readonly at?: Target } & Readonly<Record<string, string | number | boolean>>;
 
 /** Keeps a misspelled verb from being inferred as a client's name. NoInfer would need TypeScript 5.4. */
-type Declared<Name> = [Name][Name extends unknown ? 0 : never];
+export type Declared<Name> = [Name][Name extends unknown ? 0 : never];

@@ -44,6 +44,12 @@ export type { ClientFaultKind, FaultKind, Mutation, MutationEdit };
 export type { EnsembleSettings, Fault, NetworkSettings, Scenario, ScenarioClient, ScriptLine };
 export type { BugId, Command, Condition, Duration, ErrorCode, InvariantId, NoteType, Preset, ServerStateName, Target, WatchEventType };
 
+// The types above mention these. With `--declaration`, a program must be able to name them too.
+export type { Line, Modifiers, OperationLine, RepeatLine, VerbLine } from './lines.generated.js';
+export type { Known, OperationName, PacketType, ThreadName } from './names.generated.js';
+export type { Declared, NotePattern, ScenarioOptions, ScenarioServer, Scripted } from './scenario.generated.js';
+export type { Verbs } from './verbs.generated.js';
+
 /** Starts a simulated ensemble. Without a script, it returns when a leader is established and all clients are connected. */
 export declare function simulate<Name extends string = string>(options?: Setup<Name>): Simulation<Name>;
 
@@ -55,7 +61,7 @@ export declare function loadScenario(path: string | { readonly href: string }): 
  * virtual time, or earlier if the test calls `sim.fault('calm: all')`. All servers and clients then come back up and stay up.
  *
  * Rejects with a Violation at the first failure, after removing the faults that aren't needed to reproduce it. The first seed runs twice to
- * verify that the test is deterministic.
+ * verify that the test is deterministic. If no run meets a fault, it prints a warning, unless `faults` is empty.
  */
 export declare function forSeeds<Name extends string = string>(
   seeds: number | Iterable<number | string>,
@@ -80,7 +86,7 @@ export interface Simulation<Name extends string = string> {
   run<T>(program: () => Promise<T>, withinMs?: number): Promise<T>;
   /**
    * Advances virtual time until a condition holds. Pass your own function or a scenario condition such as `leader elected` or `/a exists on
-   * all`. Rejects after `withinMs` virtual milliseconds (default: one minute), and says why. With 0, it checks the condition now.
+   * all`. Rejects after `withinMs` virtual milliseconds (default: one minute), and the error's `cause` says why. With 0, it checks the condition now.
    */
   until(condition: Condition | (() => boolean), withinMs?: number): Promise<void>;
   /** Advances virtual time by `ms` milliseconds. */
@@ -342,7 +348,7 @@ export declare class Violation extends Error {
 
 /**
  * Runs a scenario, in YAML or as an object, once for each combination of the values under its `vary` and each of its `seeds`, as `zablab run` does. The runs take
- * turns in this thread. The promise resolves even if an expectation isn't met, so check the result's `ok`.
+ * turns in this thread. The promise resolves even if an expectation isn't met, so check the result's `ok`. It prints the command's warnings.
  */
 export declare function runExperiment<Name extends string = never>(
   scenario: string | Scenario<Name>,

@@ -11,19 +11,23 @@ import type { Run } from '../simulation/run-scenario.ts';
 import type { ScenarioSimulation } from '../simulation/scenario-checker.ts';
 import { hasEnded, hasPendingWork } from '../simulation/simulation.ts';
 import { describeUnfiredRule, listWarnings } from '../simulation/warnings/list-warnings.ts';
-import { NO_PLACE, type RunWarning } from '../simulation/warnings/warning.ts';
+import { NO_PLACE, type RunWarning, type WarningKind } from '../simulation/warnings/warning.ts';
 import { groupFailures, timesClause } from '../text/failures.ts';
 import { scriptStateOf } from '../simulation/driver.ts';
 import type { ViolationRecord } from './errors.ts';
 import { findCaller } from './stack-frames.ts';
 import { recordProgress, type WatchedScenario } from './unfinished-scenarios.ts';
-import { isAboutIdleFault, makeSingleRunPrinter, type TestWarning, type WarningPrinter } from './warning-printer.ts';
+import { makeSingleRunPrinter, type TestWarning, type WarningPrinter } from './warning-printer.ts';
 
 interface RunningTest {
   readonly run: Run;
   readonly simulation: ScenarioSimulation;
   readonly violation: ViolationRecord | null;
 }
+
+const IDLE_FAULT_KINDS: readonly WarningKind[] = ['no-effect', 'never-fired'];
+/** Many of the command's other warnings hold only at a run's end, or are about what the test's own code may yet do. */
+const PRINTED_KINDS: readonly WarningKind[] = [...IDLE_FAULT_KINDS, 'timeout-changed', 'releases-differ'];
 
 export class TestWarnings {
   /** Null keeps the run quiet. */
@@ -77,6 +81,12 @@ export class TestWarnings {
     this.drawn.push(action);
   }
 
+  /** Returns the drawn actions, except for faults on packets that have matched none. */
+  listEffectiveDrawn(): Action[] {
+    const { unfired } = this.#test.simulation.monitor.outcome.account;
+    return this.drawn.filter((drawn) => !unfired.some(({ action }) => action === drawn));
+  }
+
   /** Call this between events, when the test will do nothing more before the time `until`. */
   judgeIfEnded(until: number): void {
     if (this.#verdict !== null) return;
@@ -86,7 +96,7 @@ export class TestWarnings {
 
     this.#verdict = this.#judge();
     // The test's own faults can still fire.
-    this.#print(this.#listIdleFaults(true).filter(({ place }) => place.line !== 0));
+    this.#print(this.#listPrinted(true).filter(({ place }) => place.line !== 0));
   }
 
   /** Prints what the scenario has got wrong so far. */
@@ -98,7 +108,7 @@ export class TestWarnings {
     if (progress === this.#printedProgress) return;
 
     this.#printedProgress = progress;
-    this.#print([...this.#listFailures(), ...this.#listIdleFaults(false)]);
+    this.#print([...this.#listFailures(), ...this.#listPrinted(false)]);
   }
 
   /** Reports what's still open when a test ends. Only `forSeeds` knows that moment. */
@@ -110,7 +120,7 @@ export class TestWarnings {
 
     this.#verdict ??= this.#judge();
     this.printNew();
-    if (this.drawn.length === 0) this.#print(this.#listIdleFaults(true));
+    if (this.drawn.length === 0) this.#print(this.#listPrinted(true));
   }
 
   list(): RunWarning[] {
@@ -164,9 +174,11 @@ export class TestWarnings {
     }));
   }
 
-  #listIdleFaults(isOver: boolean): RunWarning[] {
+  #listPrinted(isOver: boolean): RunWarning[] {
     const { warnings, unfired } = this.#test.simulation.monitor.outcome.account;
-    return warnings.length + unfired.length === 0 ? [] : this.#listRunWarnings(isOver).filter(isAboutIdleFault);
+    if (warnings.length + unfired.length === 0) return [];
+
+    return this.#listRunWarnings(isOver).filter(({ kind }) => PRINTED_KINDS.includes(kind));
   }
 
   #listRunWarnings(isOver: boolean): RunWarning[] {
@@ -175,7 +187,7 @@ export class TestWarnings {
     const aboutDrawn = drawnRules.map((rule) => describeUnfiredRule(rule, run.ensemble.world));
 
     const isExcused = (warning: RunWarning): boolean => aboutDrawn.includes(warning.text) || this.#isPreempted(warning);
-    return listWarnings(run, simulation, isOver).filter((warning) => !(isAboutIdleFault(warning) && isExcused(warning)));
+    return listWarnings(run, simulation, isOver).filter((warning) => !(IDLE_FAULT_KINDS.includes(warning.kind) && isExcused(warning)));
   }
 
   /** Whether this is about one of the script's faults, whose target a drawn fault may have taken away. */

@@ -1,10 +1,10 @@
-/** The error of a wait that timed out. Its message takes a replay, so it's written when it's first read: a test may expect the error. */
+/** Explains a wait that timed out. Tests recognize a timeout by its message, so the explanation becomes its `cause`, as for a failed call. */
 import type { Condition } from '../scenario/condition.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { describeActualState } from '../simulation/conditions/actual-state.ts';
 import { conditionHolds, type ConditionScope } from '../simulation/conditions/evaluate-condition.ts';
 import { describeStillUnmet } from '../simulation/mismatches.ts';
-import { defineLazily, describeLink, describeMoment } from './errors.ts';
+import { addLazyCause, describeLink, describeMoment } from './errors.ts';
 import type { FailedRun } from './failed-call.ts';
 import type { ProgramRuntime } from './runtime.ts';
 
@@ -14,22 +14,22 @@ export interface AwaitedCondition {
   readonly since: number;
 }
 
-interface Timeout {
-  /** The same error without its explanation, which differs from run to run. */
-  readonly brief: Error;
-  /** Returns the state and the Why?. */
-  readonly explain: () => string;
+const explainers = new WeakMap<Error, () => string>();
+
+/** Returns a timeout's state and Why? for another error to show, and removes its `cause`, which would repeat them. Returns '' for any other error. */
+export function takeTimeoutExplanation(error: unknown): string {
+  if (!(error instanceof Error)) return '';
+
+  const explain = explainers.get(error);
+  if (explain === undefined) return '';
+
+  delete error.cause;
+  return explain();
 }
 
-const timeouts = new WeakMap<Error, Timeout>();
-
-export function timeoutOf(error: unknown): Timeout | undefined {
-  return error instanceof Error ? timeouts.get(error) : undefined;
-}
-
-/** Returns an error like `brief`, whose message goes on with the state, the Why?, the seed, and a link. */
-export async function buildTimeout(
-  brief: Error,
+/** Returns the error, with the state, the Why?, the seed, and a link as its `cause`. */
+export async function withTimeoutContext(
+  timeout: Error,
   runtime: ProgramRuntime,
   run: FailedRun,
   awaited: AwaitedCondition | null,
@@ -57,15 +57,12 @@ export async function buildTimeout(
   const describe = (): string => {
     const why = findWhy();
     const moment = describeMoment({ at: at / 1000, event }, runtime.run.seed);
-    return joinParagraphs([`${brief.message}\n${moment}`, state, why, why === null ? null : describeLink(run.link())]);
+    return joinParagraphs([moment, state, why, why === null ? null : describeLink(run.link())]);
   };
 
-  const error = new Error();
-  // V8 reads the message when the stack is replaced, so the stack goes first.
-  defineLazily(error, 'stack', () => String(brief.stack).replace(brief.message, () => error.message));
-  defineLazily(error, 'message', describe);
-  timeouts.set(error, { brief, explain: () => joinParagraphs([state, findWhy()]) });
-  return error;
+  addLazyCause(timeout, 'FailedWait', describe);
+  explainers.set(timeout, () => joinParagraphs([state, findWhy()]));
+  return timeout;
 }
 
 function joinParagraphs(paragraphs: readonly (string | null)[]): string {

@@ -21,18 +21,22 @@ export type WarningPrinter = (warning: TestWarning, run: WarnedRun) => void;
 /** The seed with which a single simulation first printed each warning. */
 const firstSeeds = new Map<string, string>();
 
+/** `run` is the first one that had the warning. A warning about a whole test has none. */
+export function printWarning({ text, place, caller = '' }: TestWarning, { source, seed }: Partial<WarnedRun> = {}): void {
+  const loadedFile = source === undefined ? undefined : loadedFileOf(source);
+  const file = isObjectSource(place.file) ? place.file : (loadedFile ?? 'scenario');
+  const origin = ['From Zablab', ...(seed === undefined ? [] : [`with seed ${seed}`]), ...(caller === '' ? [] : [`at ${caller}`])];
+
+  console.warn(`${formatWarning({ text, place: { ...place, file } })}\n  ${origin.join(', ')}`);
+}
+
 /** Returns a printer that all the runs of one test share. */
 export function makeWarningPrinter(): WarningPrinter {
   const printed = new Set<string>();
 
-  return (warning, { source, seed }) => {
-    if (printed.has(keyOf(warning))) return;
+  return (warning, run) => {
+    if (!printed.has(keyOf(warning))) printWarning(warning, run);
     printed.add(keyOf(warning));
-
-    const { text, caller = '' } = warning;
-    const file = isObjectSource(warning.place.file) ? warning.place.file : (loadedFileOf(source) ?? 'scenario');
-    const where = caller === '' ? '' : `, at ${caller}`;
-    console.warn(`${formatWarning({ text, place: { ...warning.place, file } })}\n  From Zablab, with seed ${seed}${where}`);
   };
 }
 
@@ -45,10 +49,6 @@ export function makeSingleRunPrinter(): WarningPrinter {
     if (!firstSeeds.has(key)) firstSeeds.set(key, run.seed);
     if (firstSeeds.get(key) === run.seed) print(warning, run);
   };
-}
-
-export function isAboutIdleFault({ kind }: RunWarning): boolean {
-  return kind === 'no-effect' || kind === 'never-fired';
 }
 
 function keyOf({ kind, text, subject = text, caller, place: { line, column } }: TestWarning): string {

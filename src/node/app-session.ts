@@ -3,7 +3,7 @@ import { hashText } from '../base/hash.ts';
 import { VERSION } from '../base/version.ts';
 import { applicationsOf } from '../ensemble/applications.ts';
 import { toRecordedInput } from '../gateway/recording.ts';
-import { SIMULATE_OPTION_KEYS, parseSimulateOptions } from '../library/options.ts';
+import { SIMULATE_OPTION_KEYS, keySet, parseSimulateOptions } from '../library/options.ts';
 import { checkOptionKeys } from '../library/client/arguments.ts';
 import { formatScenarioYaml } from '../scenario/format.ts';
 import { readScenarioYaml } from '../scenario/variables.ts';
@@ -21,6 +21,9 @@ import { describeLaterPatches } from '../simulation/releases.ts';
 /** Wall-clock time at which every run begins: 2026-01-01 UTC, in microseconds since 1970. It is fixed, so that equal seeds give equal runs. */
 const START_US = 1_767_225_600_000_000;
 
+/** The options of `takeOver` that `simulate` doesn't have. */
+export const TAKE_OVER_KEYS: readonly string[] = ['connectString', 'properties'];
+
 export interface AppSession {
   readonly head: RecordingHeader;
   readonly run: Run;
@@ -31,7 +34,7 @@ export interface AppSession {
 
 /** Opens a run for applications. Throws the same errors as `simulate` for invalid options. */
 export function openAppSession(all: TakeOverSetup): AppSession {
-  checkOptionKeys('takeOver', all, { ...SIMULATE_OPTION_KEYS, connectString: true, properties: true });
+  checkOptionKeys('takeOver', all, { ...SIMULATE_OPTION_KEYS, ...keySet(TAKE_OVER_KEYS) });
   const settings = readAppSettings(all);
   const { connectString, properties: _, ...options } = { ...all, config: settings.config };
   const listed = connectString === undefined ? null : parseConnectString(connectString);

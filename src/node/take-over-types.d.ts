@@ -12,7 +12,7 @@
  *       sim.release();
  *     }
  */
-import type { SeedsSetup, Setup, SimulateOptions, Simulation } from '../library/simulate-types.d.ts';
+import type { SeedsSetup, Setup, SimulateOptions, Simulation } from '../library/simulate-types.js';
 
 /** Options of `takeOver`: those of `simulate`, the servers' addresses, and their system properties. */
 export interface TakeOverOptions extends SimulateOptions {

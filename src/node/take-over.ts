@@ -10,6 +10,8 @@ import { realClients } from '../ensemble/real-clients.ts';
 import type { Run } from '../simulation/run-scenario.ts';
 import { Violation, type ViolationRecord } from '../library/errors.ts';
 import { searchSeeds } from '../library/for-seeds.ts';
+import { readOptions } from '../library/options.ts';
+import { findCaller } from '../library/stack-frames.ts';
 import { createRunLink } from '../library/export-run.ts';
 import type { ReplayInput } from '../library/violation-evidence.ts';
 import { ProgramSimulation } from '../library/simulate.ts';
@@ -19,7 +21,7 @@ import type { RunLink } from '../scenario/link.ts';
 import type { RecordingHeader } from '../simulation/recording-file.ts';
 import { parseScenarioOrRecording } from '../simulation/recording-run.ts';
 import { AppProcess, currentAppProcess } from './app-process.ts';
-import { openAppSession, exportRecordedSession, type AppSession } from './app-session.ts';
+import { openAppSession, exportRecordedSession, TAKE_OVER_KEYS, type AppSession } from './app-session.ts';
 import { AppRuntime } from './app-runtime.ts';
 import { randomReplacements } from './random.ts';
 import { clockReplacements, type VirtualClock } from './clock.ts';
@@ -33,17 +35,19 @@ import type { forSeeds as promisedSeeds, TakenOver, takeOver as promised, TakeOv
 /** Simulation that currently provides this process's timers and sockets; null if there is none. */
 let activeSimulation: AppSimulation | null = null;
 
-export const takeOver: typeof promised = (options = {}) => open(options);
+export const takeOver: typeof promised = (options = {}) => open(readOptions(options, TAKE_OVER_KEYS));
 
-export const forSeeds: typeof promisedSeeds = (seeds, { faults, ...options }, test) =>
-  searchSeeds(
-    { seeds, faults },
+export const forSeeds: typeof promisedSeeds = (seeds, given, test) => {
+  const { faults, ...options } = readOptions(given, [...TAKE_OVER_KEYS, 'faults']);
+  return searchSeeds(
+    { seeds, faults, caller: findCaller() },
     (seed) => {
       const sim = open({ ...options, seed });
       return { stage: sim.stage, sim, violationOf: sim.violationOf.bind(sim), end: () => sim.release() };
     },
     test,
   );
+};
 
 function open({ page, ...options }: TakeOverSetup): AppSimulation {
   if (activeSimulation !== null)

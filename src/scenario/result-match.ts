@@ -84,15 +84,25 @@ function resultNamed(text: string): string | undefined {
 }
 
 /** What to write instead of an expected result that's probably not meant as data; null for any other. */
-export function adviseOnExpectedResult(text: string): { readonly text: string; readonly result?: string } | null {
+export function adviseOnExpectedResult(text: string, operation?: Submission): { readonly text: string; readonly result?: string } | null {
   const denied = /^(?:not|!=|no) (.+)$/.exec(text)?.[1];
   const name = resultNamed(text);
   if (name !== undefined && name !== text && text !== 'OK') return { text: `Write "expect: ${name}"`, result: name };
   if (/^(?:success|succeeds|exists|(?:not|no) error)$/.test(text) || (resultNamed(denied ?? '') ?? 'ok') !== 'ok')
     return { text: 'To expect success, write "expect: ok"', result: 'ok' };
   if (/^(?:error|fails?|failure|not ok|missing)$/i.test(text)) return { text: 'Name the error, such as NONODE, or list several' };
+  if (denied !== undefined && operation?.op.startsWith('getChildren') === true && 'path' in operation)
+    return { text: adviseOnDeniedListing(denied, operation.path) };
   if (denied !== undefined) return { text: `"expect" can't be negated, but a condition can, as in "check: /a != ${denied} on all"` };
   return /^[/$]/.test(text) && parseCondition(text) !== null ? { text: `A condition needs a line of its own: "check: ${text}"` } : null;
+}
+
+/** A list of children isn't data, so `!=` can't check it. */
+function adviseOnDeniedListing(denied: string, path: string): string {
+  if (/^(?:child(?:ren)?|entries|items|z?nodes)$/.test(denied)) return 'To expect no children, write expect: ""';
+
+  const child = `${path.replace(/\/$/, '')}/${denied}`;
+  return `"expect" can't be negated, but a condition can, as in "check: ${child} missing on all"`;
 }
 
 /** Whether a result meets the expectation: `ok`, an error code, the printed text, or a field of the Stat such as `version = 3`. */

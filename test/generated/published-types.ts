@@ -213,15 +213,15 @@ export function lineTypes(): string {
   const modifiers = objectType({ properties: modifierFields(LINE_MODIFIERS) as Record<string, Schema> }, 'script');
 
   const declarations = [
-    `interface Modifiers ${modifiers}`,
-    'type Line<Verb extends keyof Verbs, Modifier extends keyof Modifiers> = Pick<Verbs & Modifiers, Verb | Modifier>;',
+    `export interface Modifiers ${modifiers}`,
+    'export type Line<Verb extends keyof Verbs, Modifier extends keyof Modifiers> = Pick<Verbs & Modifiers, Verb | Modifier>;',
     `${comment('A script line that acts at once.')}export type Fault =${faults.join('')};`,
-    `type VerbLine =${VERB_NAMES.map((verb) => lineType(verb, modifiersOf(verb))).join('')};`,
-    `${comment("If the clients' names are unknown, any key can be one.")}type OperationLine<Name extends string> = Pick<Modifiers, ${literals(OPERATION_MODIFIERS)}> & {
+    `export type VerbLine =${VERB_NAMES.map((verb) => lineType(verb, modifiersOf(verb))).join('')};`,
+    `${comment("If the clients' names are unknown, any key can be one.")}export type OperationLine<Name extends string> = Pick<Modifiers, ${literals(OPERATION_MODIFIERS)}> & {
   // oxlint-disable-next-line typescript/no-redundant-type-constituents -- Editors suggest the commands.
   readonly [Client in Name | \`\${Name}\${number}\` | \`$\${string}\`]?: string extends Name ? Command | Modifiers[keyof Modifiers] : Command;
 };`,
-    `interface RepeatLine<Name extends string> extends Pick<Modifiers, 'off'> ${block([
+    `export interface RepeatLine<Name extends string> extends Pick<Modifiers, 'off'> ${block([
       member(
         'repeat',
         `number | ${oneOrMore('Target')}`,
@@ -305,8 +305,8 @@ export function scenarioTypes(): string {
     `export interface ScenarioServer ${objectType(ensemble!.properties!['servers']!.anyOf![1]!.items!, 'ensemble.servers')}`,
     `export interface NetworkSettings ${objectType(network!, 'network')}`,
     `export interface EnsembleSettings ${objectType(ensemble!, 'ensemble', [groups])}`,
-    `type NotePattern = { readonly note?: NoteType; readonly at?: Target } & Readonly<Record<string, ${SCALAR}>>;`,
-    `${comment("Keeps a misspelled verb from being inferred as a client's name. NoInfer would need TypeScript 5.4.")}type Declared<Name> = [Name][Name extends unknown ? 0 : never];`,
+    `export type NotePattern = { readonly note?: NoteType; readonly at?: Target } & Readonly<Record<string, ${SCALAR}>>;`,
+    `${comment("Keeps a misspelled verb from being inferred as a client's name. NoInfer would need TypeScript 5.4.")}export type Declared<Name> = [Name][Name extends unknown ? 0 : never];`,
   ];
   return fileOf(declarations, "import type { ScriptLine } from './lines.generated.js';\n");
 }

@@ -1,6 +1,7 @@
 // The library explains a failure as the command does.
 
-import { expect, test } from 'vitest';
+import { inspect } from 'node:util';
+import { expect, test, vi } from 'vitest';
 import { forSeeds, loadScenario, runExperiment, simulate, Violation } from '../../src/index.ts';
 import type { Fault, Scenario, Simulation } from '../../src/library/simulate-types.d.ts';
 import { takeOver } from '../../src/node/take-over.ts';
@@ -15,6 +16,8 @@ const rejection = (work: Promise<unknown>): Promise<Error> =>
     () => new Error('it passed'),
     (error: unknown) => error as Error,
   );
+
+const explanationOf = (error: Error): string => (error.cause as Error).message;
 
 function loseQuorum(sim: Pick<Simulation, 'fault' | 'until'>): Promise<void> {
   sim.fault({ kill: ['s1', 's3'] });
@@ -59,35 +62,52 @@ test.each<[Fault, string]>([
   const sim = simulate({ clients: ['alice'] });
   sim.fault(fault);
   const error = await rejection(sim.until(until));
-  // The message is about the timeout, whenever it's read.
+  // The explanation is about the timeout, whenever it's read.
   sim.fault({ calm: 'all' });
   await sim.advance(5000);
 
   expect(error.constructor).toBe(Error);
-  expect(causeIn(error.message) ?? 'none').toBe(causeIn(explanation));
-  expect(error.message).toMatch(/^timed out after 60000 ms of virtual time waiting for .*\n.*seed 1\)[^]*Open it in the web UI/);
-  expect(error.message).not.toContain('With this seed');
-  expect(error.stack).toContain(error.message);
+  expect(causeIn(explanationOf(error)) ?? 'none').toBe(causeIn(explanation));
+  expect(explanationOf(error)).toMatch(/^Failed at .*seed 1\)[^]*Open it in the web UI/);
+  expect(explanationOf(error)).not.toContain('With this seed');
+});
+
+test("a timeout's message is one plain line, and only reading its cause replays the run", async () => {
+  const sim = simulate();
+  const exported = vi.spyOn(sim, 'toScenario');
+  const error = await rejection(sim.until('no leader', 10));
+
+  const line = 'timed out after 10 ms of virtual time waiting for no leader';
+  expect([error.message, String(error)]).toEqual([line, `Error: ${line}`]);
+  expect(error.stack).not.toContain('Failed at');
+  expect(exported).not.toHaveBeenCalled();
+
+  expect(inspect(error)).toMatch(/FailedWait: Failed at [^]*Open it in the web UI/);
+  expect(exported).toHaveBeenCalled();
+  expect(structuredClone(error).message).toBe(line);
 });
 
 test('a wait that was too short says so, and a stuck program gets the faults', async () => {
   const sim = simulate();
   sim.kill('leader');
-  await expect(sim.until('new leader', 0)).rejects.toThrow(/more, and no further calls or faults, it would have held/);
-  await expect(sim.run(() => sim.sleep(100), 10)).rejects.toThrow(/^the program still hasn't finished[^]*s3 +is killed/);
+  expect(explanationOf(await rejection(sim.until('new leader', 0)))).toMatch(/more, and no further calls or faults, it would have held/);
+
+  const stuck = await rejection(sim.run(() => sim.sleep(100), 10));
+  expect(stuck.message).toBe("the program still hasn't finished after 10 ms of virtual time");
+  expect(explanationOf(stuck)).toMatch(/s3 +is killed/);
 });
 
 test('forSeeds minimizes a timeout, and explains it once', async () => {
   const error = await rejection(forSeeds(1, { faults: ['expire'], clients: ['alice'] }, loseQuorum));
   expect(error).toBeInstanceOf(Violation);
   expect(error.message).toMatch(/new leader\nNo faults were needed\n[^]*Why\? /);
-  expect(String(error.cause)).not.toContain('Why?');
+  expect(inspect(error.cause)).not.toContain('Why?');
 });
 
 test('a timeout explains itself after takeOver', async () => {
   const sim = takeOver();
   const error = await rejection(loseQuorum(sim)).finally(() => sim.release());
-  expect(error.message).toMatch(/Why\? .*quorum/);
+  expect(explanationOf(error)).toMatch(/Why\? .*quorum/);
 });
 
 test("an object's explanation names the release's bug, and its lines by their paths", async () => {

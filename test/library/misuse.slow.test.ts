@@ -15,7 +15,7 @@ test('invalid arguments are rejected with the reason', async () => {
   await expectTexts('library/misuse.txt', {
     'until: a condition that returns a promise, which is always true': await refusalOf(() => sim.until(promise)),
     'always: a condition that returns a promise': await refusalOf(() => checked.advance(1000)),
-    'until: what does not come in time': (await refusalOf(() => sim.until(() => false, 100))).replace(/#.*/, '#…'),
+    'until: what does not come in time': await refusalOf(() => sim.until(() => false, 100)),
     'fault: a check': await refusalOf(() => sim.fault('check: all serving')),
     'fault: no line': await refusalOf(() => sim.fault(nothing)),
     'simulate: timing beside a scenario': await simulated({ scenario: 'name: a', timing: 'realistic' }),

@@ -1,8 +1,11 @@
 // Options and lines as objects. The type check is half of this test.
 
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, expectTypeOf, test } from 'vitest';
+import { files } from '../../package.json';
 import * as library from '../../src/index.ts';
 import type * as declared from '../../src/library/simulate-types.d.ts';
+import { readPlainOrNull } from '../../src/scenario/yaml-text.ts';
 
 const simulate = library.simulate as typeof declared.simulate;
 const runExperiment = library.runExperiment as typeof declared.runExperiment;
@@ -28,6 +31,46 @@ test('objects give the same run as YAML', async () => {
   expect(typed.fault({ kill: 'leader', for: '1s' })).toEqual(written.fault('kill: leader, for: 1s'));
   await Promise.all([typed.advance(3000), written.advance(3000)]);
   expect([typed.events, typed.toScenario()]).toEqual([written.events, written.toScenario()]);
+});
+
+test('inherited options apply, at every level, and other members of a class are ignored', async () => {
+  class Large {
+    get ensemble() {
+      return Object.create({ servers: 5, tickTime: '1s' });
+    }
+    get clients() {
+      return [Object.create({ name: 'alice', timeout: '4s' })];
+    }
+    get label(): string {
+      throw new Error('not an option');
+    }
+    until() {}
+  }
+  const plain = { ensemble: { servers: 5, tickTime: '1s' }, clients: [{ name: 'alice', timeout: '4s' }] };
+  const written = (sim: Pick<declared.Simulation, 'toScenario'>) => ({ ...(readPlainOrNull(sim.toScenario()) as object) });
+  const expected = written(simulate(plain));
+
+  for (const options of [new Large(), Object.create(plain)]) {
+    expect(written(simulate(options))).toEqual(expected);
+    await library.forSeeds(1, Object.create(options, { faults: { value: [] } }), async (sim) => expect(written(sim)).toEqual(expected));
+    expect((await runExperiment(options)).runs[0]!.traceHash).toBe((await runExperiment(plain)).runs[0]!.traceHash);
+  }
+  expect(simulate().addClient(Object.create({ name: 'bob' })).name).toBe('bob');
+});
+
+test('every type of the published declarations can be imported from the package', () => {
+  const textOf = (name: string): string => readFileSync(`src/library/${name}`, 'utf8');
+  const entry = textOf('simulate-types.d.ts');
+  const exported = [...entry.matchAll(/^export type \{([^}]*)\}/gm)].flatMap(([, names]) => names!.match(/\w+/g));
+
+  const parts = readdirSync('src/library').filter((name) => name.endsWith('.d.ts') && name !== 'simulate-types.d.ts');
+  const names = parts.flatMap((name) => textOf(name).match(/(?<=^(?:export )?(?:type|interface) )\w+/gm));
+  expect(new Set(exported)).toEqual(new Set(names));
+});
+
+test('no published declaration imports a path that ends in .ts, which TypeScript 4 refuses', () => {
+  const published = files.filter((path) => path.endsWith('.d.ts'));
+  expect(published.filter((path) => /from '.*\.ts'/.test(readFileSync(path, 'utf8')))).toEqual([]);
 });
 
 test('a misspelled key neither compiles nor runs', async () => {

@@ -1,12 +1,14 @@
 // What a passing test is told: its scenario's failed lines, its pending conditions, and its faults that did nothing.
 
+import { execFileSync } from 'node:child_process';
+import { readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { RunsJson } from '../../src/cli/run/run-json.ts';
 import { forSeeds, loadScenario, runExperiment, simulate, Violation } from '../../src/index.ts';
-import type { Simulation } from '../../src/library/simulate-types.d.ts';
-import { takeOver } from '../../src/node/take-over.ts';
+import type { SeedsSetup, Simulation } from '../../src/library/simulate-types.d.ts';
+import { forSeeds as forAppSeeds, takeOver } from '../../src/node/take-over.ts';
 import { generateFailure } from '../explain/generated-failures.ts';
 import { zablab } from '../support/command-line.ts';
 import { savedAs } from '../support/folder.ts';
@@ -170,11 +172,94 @@ test("a test that stops before its scenario's checks is told so once, and one th
   for (const seed of [1, 2]) await simulate({ seed, expect: ['no leader'] }).advance(100);
   await finishing.fork().advance(5000);
   simulate({ script: [{ check: 'no leader' }] });
-  await setImmediate();
+  await expect.poll(() => emitted.mock.calls.length).toBeGreaterThan(0);
 
-  expect(emitted.mock.calls.map(([text]) => /before checking (.*")/.exec(String(text))?.[1])).toEqual([
+  expect(emitted.mock.calls.map(([text]) => /hasn't checked (.*")/.exec(String(text))?.[1])).toEqual([
     `its scenario's "expect"`,
     '"check: no leader"',
   ]);
   expect(printed).toEqual([expect.stringContaining('(expect[0])')]);
+});
+
+test('a test that awaits a file between two steps gets no warning', async () => {
+  const emitted = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
+
+  const sim = simulate({ script: [{ wait: '2s' }, { check: 'all serving' }] });
+  await sim.advance(500);
+  for (let i = 0; i < 5; i++) await readFile('package.json');
+  await sim.advance(5000);
+  await setImmediate();
+
+  expect([emitted.mock.calls, printed]).toEqual([[], []]);
+});
+
+const writeOnce = (sim: Simulation): Promise<void> => sim.run(async () => void (await sim.clients['alice']!.set('/', 'x')));
+
+test('forSeeds warns once if no run met a fault, and its advice helps', async () => {
+  const options: SeedsSetup = { clients: ['alice'], faults: ['partition'] };
+  await forSeeds(3, options, writeOnce);
+  expect(printed).toEqual([
+    expect.stringMatching(
+      /^Warning: forSeeds passed 3 seeds without meeting a fault \(partition\).* 0\.00\d s .*\n.*warnings\.slow\.test\.ts/,
+    ),
+  ]);
+
+  const advisedMs = Number(/sim.now reaches (\d+)/.exec(printed.pop()!)![1]);
+  await forSeeds(3, options, (sim) => sim.advance(advisedMs));
+  await forSeeds(3, { ...options, faults: [] }, writeOnce);
+  expect(printed).toEqual([]);
+});
+
+test.for<[string, () => Promise<void>, string]>([
+  ['has the default faults', () => forSeeds(1, {}, async () => {}), 'passed 1 seed without meeting a fault. '],
+  ['has no seeds', () => forSeeds([], {}, async () => {}), 'no seeds'],
+  ['has no client', () => forSeeds(1, { faults: ['expire'] }, (sim) => sim.advance(20_000)), "there's no client"],
+  ['takes over Node', () => forAppSeeds(1, { faults: ['partition'] }, async () => {}), 'without meeting a fault'],
+  [
+    'sends no request for a fault to hit',
+    () => forSeeds(2, { clients: ['alice'], faults: ['lose-reply'] }, (sim) => sim.advance(30_000)),
+    'gives these faults a target',
+  ],
+  [
+    'ends the faults at once',
+    () =>
+      forSeeds(1, { faults: ['partition'] }, async (sim) => {
+        sim.fault({ calm: 'all' });
+        await sim.advance(5000);
+      }),
+    'more than 0.000 s',
+  ],
+])("a forSeeds test that %s doesn't pass in silence", async ([, run, text]) => {
+  await run();
+  expect(printed).toEqual([expect.stringContaining(text)]);
+});
+
+test.for(['', 'seeds: 1..3\nvary: { limit: [5min, 6min] }\n'])('runExperiment prints what the command prints, with %j', async (head) => {
+  const limit = head === '' ? '5min' : '$limit';
+  const text = `${head}clients: [{ name: alice, timeout: ${limit} }]
+script:
+  - until: alice is connected
+  - alice: create /lock
+  - alice: set /nope 1
+expect: [/lokc missing on all]
+`;
+  // An experiment's threads need the bundle.
+  const out = execFileSync(process.execPath, ['src/cli/zablab.mjs', 'run', savedAs('a.yaml', text), '--jobs', '1'], { encoding: 'utf8' });
+  await runExperiment(text);
+
+  const sentencesIn = (output: string): string[] => output.match(/Warning: .*?(?= \((?:line |\S*:)\d)/g)!.toSorted();
+  expect(sentencesIn(printed.join('\n'))).toEqual(sentencesIn(out));
+  expect(printed.length).toBeGreaterThanOrEqual(3);
+});
+
+test("simulate and forSeeds also print a changed timeout and a release's difference, but not what holds only at the end", async () => {
+  const options: SeedsSetup<'alice'> = { clients: [{ name: 'alice', timeout: '5min' }], script: [{ alice: 'set /nope 1' }], faults: [] };
+  await forSeeds(2, options, (sim) => sim.advance(5000));
+  expect(printed).toEqual([expect.stringContaining('timeout')]);
+
+  const sim = simulate({ clients: ['alice'], servers: 1 });
+  await sim.run(() => sim.clients['alice']!.create('/a'));
+  sim.fault({ 'set-counter': { path: '/a', version: -2 } });
+  await sim.run(() => sim.clients['alice']!.set('/a', 'x'));
+  expect(printed.slice(1)).toEqual([expect.stringContaining('releases differ')]);
 });

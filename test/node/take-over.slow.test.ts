@@ -332,3 +332,9 @@ describe('the run', () => {
     expect(code).toBe(0);
   });
 });
+
+test('takeOver applies inherited options', () => {
+  const sim = takeOver(Object.create({ connectString: 'zk1:2181' }));
+  sim.release();
+  expect(sim.connectString).toBe('zk1:2181');
+});

@@ -10,7 +10,8 @@ const NON_FAULT_OPTIONS = { modifiers: ['async'], effect: null, damagesDisk: fal
 export const moveVerb = defineActionVerb({
   ...NON_FAULT_OPTIONS,
   type: 'move-client',
-  description: 'Moves a client to another server. It keeps its session.',
+  description:
+    "Tells a client to move to another server with its session. The script doesn't wait, so add `until: alice is connected to s2`.",
   example: '{ client: alice, to: s2 }',
   valueShape: { is: 'map', fields: { client: CLIENT_SHAPE, to: SERVER_SHAPE } },
   fields: { node: NODE_INDEX_SCHEMA, server: NODE_INDEX_SCHEMA },

@@ -8,6 +8,7 @@ import {
   canaryResult,
   canaryTask,
   isWanted,
+  listAheadOfTurn,
   nextChunkTask,
   type CanaryResult,
   type Hunt,
@@ -99,9 +100,10 @@ export async function runChunks({ hunt, options, code, runner, otherCheckout, sa
     }
     if (report === null) return;
     // Other chunks may have added counterexamples while this one ran.
-    const known = countResults(hunt);
+    const [found, results] = [hunt.found.length, countResults(hunt)];
     addChunkReport(hunt, report, task, wallMs());
-    if (countResults(hunt) === known && performance.now() - savedAt < SAVE_INTERVAL_MS) return;
+    const hasNews = hunt.found.length !== found || countResults(hunt) !== results;
+    if (!hasNews && performance.now() - savedAt < SAVE_INTERVAL_MS) return;
     savedAt = performance.now();
     save();
   };
@@ -124,6 +126,10 @@ export async function runChunks({ hunt, options, code, runner, otherCheckout, sa
   const unfinished = [...busy].flatMap(([task, { running }]) => (isWanted(hunt, task) ? running : []));
   if (!runner.stay) await finishChunks(unfinished, save, terminal);
   hunt.wallMs = wallMs();
+
+  // Their turn won't come, but they're still reported and minimized.
+  hunt.found.push(...listAheadOfTurn(hunt));
+  hunt.ahead.length = 0;
   return isInterrupted;
 }
 
@@ -140,8 +146,8 @@ async function finishChunks(running: readonly Promise<void>[], save: () => void,
   }
 }
 
-function countResults({ found, aborted }: Hunt): number {
-  return found.length + aborted.length;
+function countResults(hunt: Hunt): number {
+  return hunt.found.length + listAheadOfTurn(hunt).length + hunt.aborted.length;
 }
 
 function progressText(hunt: Hunt): string {

@@ -62,6 +62,8 @@ const found = z.strictObject({
   includesCode: z.boolean().optional(),
   /** Whether `repro` violates the same invariant in the checkout of --against. Missing if that isn't known. */
   violatedThere: z.boolean().optional(),
+  /** Set if the hunt stopped before lower seeds had finished. A resumed hunt may replace it with one of theirs. */
+  isAheadOfTurn: z.boolean().optional(),
   build,
 });
 

@@ -11,6 +11,7 @@ import type { SeedChunkJson, HuntJson } from './json.ts';
 import type { HuntFlags } from './options.ts';
 import { thisBuildFirst } from './other-builds.ts';
 import { sortChunksBySeed, reportHunt, type HuntTalliesJson } from './report.ts';
+import { scriptKey } from './script-key.ts';
 import { flagName } from '../io/run-options.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { hashString } from '../../base/hash.ts';
@@ -75,6 +76,7 @@ export const COMPATIBLE_VERSIONS: readonly string[] = [
   '0.9.0',
   '0.10.0',
   '0.11.0',
+  '0.12.0',
 ];
 
 /** Whether a seed means the same run in both hunts, so that they can be merged. */
@@ -89,7 +91,7 @@ function differsOnlyInStrategy(one: HuntJson, other: HuntJson): boolean {
 }
 
 export function describeHuntSettings({ version, preset, mutations, strategy, properties, given, script }: HuntJson): string {
-  const start = script === undefined ? 'random ensembles' : `a script with the checksum ${hashString(script) >>> 0}`;
+  const start = script === undefined ? 'random ensembles' : `a script with the checksum ${hashString(scriptKey(script)) >>> 0}`;
   const ensemble = given === null ? start : `the ensemble ${JSON.stringify(given)}`;
   return `version ${version}, ${[`preset ${preset}`, ...mutations, ...properties].join(' + ')}, strategy ${findStrategy(strategy) ?? strategy}, ${ensemble}`;
 }

@@ -5,7 +5,13 @@ import { checkedProperties } from '../../search/hunt/campaign.ts';
 import { PROPERTY_IDS, PROPERTIES_BY_ID } from '../../properties/catalog.ts';
 import { invariantLabel } from '../../properties/names.ts';
 import { VERSION } from '../../base/version.ts';
-import type { CanaryResult, FinishedChunk, HuntCounterexample, Hunt } from '../../search/hunt/hunt-state.ts';
+import {
+  listAheadOfTurn,
+  type CanaryResult,
+  type FinishedChunk,
+  type HuntCounterexample,
+  type Hunt,
+} from '../../search/hunt/hunt-state.ts';
 import { ABORTED_SEEDS_MAX, abortedGroupTitle, hangsTooOften, type AbortedRunGroup } from '../../search/hunt/aborted-runs.ts';
 import { formatJUnitXml, type JUnitTestCase } from '../../explain/report/junit.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
@@ -55,7 +61,7 @@ export function buildHuntJson(hunt: Hunt, canary: CanaryResult, seeds: HuntJson[
     given: settings.ensemble === null ? null : { ...settings.ensemble.head },
     ...(settings.script === undefined ? {} : { script: settings.script }),
     seeds,
-    found: hunt.found.map(counterexampleToJson),
+    found: [...hunt.found, ...listAheadOfTurn(hunt)].map(counterexampleToJson),
     runs,
     events,
     wallMs: Math.round(hunt.wallMs),

@@ -23,7 +23,9 @@ export function resumeHunt(hunt: Hunt, requested: HuntJson, earlier: HuntJson): 
   }
   hunt.wallMs = earlier.wallMs;
   hunt.aborted = earlier.aborted;
-  hunt.found.push(...earlier.found.flatMap((each) => restoreCounterexample({ build: earlier.version, ...each })));
+  for (const each of earlier.found.flatMap((saved) => restoreCounterexample({ build: earlier.version, ...saved }))) {
+    (each.isAheadOfTurn === true ? hunt.ahead : hunt.found).push(each);
+  }
   for (const { mutations } of hunt.found) excludeFoundBug(hunt, mutations);
   scheduleRemainingSeeds(hunt, earlier.chunks);
 }

@@ -10,6 +10,7 @@ import { readExperimentKeys } from '../io/variables.ts';
 import type { HuntJson } from './json.ts';
 import { COMPATIBLE_VERSIONS } from './merge.ts';
 import { isFromThisBuild } from './other-builds.ts';
+import { scriptKey } from './script-key.ts';
 
 interface Candidate {
   readonly input: ScenarioInput;
@@ -59,9 +60,8 @@ function listEarlierNames(id: string): string[] {
 }
 
 function hasSameRuns({ script, ensemble }: HuntBaseScenario, saved: HuntJson): boolean {
-  const withoutTitle = (text: string | undefined): object => ({ ...readKeys(text), name: null });
   const hasSameEnsemble = JSON.stringify(ensemble?.head ?? null) === JSON.stringify(saved.given);
-  return hasSameEnsemble && isDeepStrictEqual(withoutTitle(script), withoutTitle(saved.script));
+  return hasSameEnsemble && scriptKey(script ?? '') === scriptKey(saved.script ?? '');
 }
 
 /** The title, and the keys that `--set` or a link can change. */

@@ -64,6 +64,8 @@ export interface HuntCounterexample extends Counterexample {
   readonly violatedThere?: boolean | undefined;
   /** The build of Zablab that found it, if it comes from a saved hunt. */
   readonly build?: string | undefined;
+  /** Set if lower seeds hadn't finished. The hunt then doesn't count it yet, because one of those may take its place. */
+  readonly isAheadOfTurn?: boolean | undefined;
 }
 
 interface SeedRange {
@@ -93,6 +95,8 @@ export interface Hunt {
   /** Sum over all counted chunks. */
   readonly totals: HuntTotals;
   readonly found: HuntCounterexample[];
+  /** The counterexamples that arrived ahead of their turn. See `listAheadOfTurn`. */
+  readonly ahead: HuntCounterexample[];
   /** Runs that crashed or hung. */
   aborted: readonly AbortedRunGroup[];
   /** Time from the start of the hunt to the first synchronization of a learner with data, in milliseconds. Null if there was none. */
@@ -125,6 +129,7 @@ export function makeHunt(order: HuntParameters): Hunt {
     chunks: [],
     totals: makeHuntTotals(),
     found: [],
+    ahead: [],
     aborted: [],
     firstSyncMs: null,
     wallMs: 0,
@@ -173,10 +178,25 @@ export function addChunkReport(hunt: Hunt, report: ChunkReport, task: ChunkTask,
   entry.report = report;
   if (hunt.order.inSeedOrder) {
     countInOrder(hunt, wallMs);
+    if (hunt.underway.includes(entry)) keepAheadOfTurn(hunt, report, wallMs);
     return;
   }
   hunt.underway.splice(at, 1);
   countReport(hunt, report, task, wallMs);
+}
+
+function keepAheadOfTurn(hunt: Hunt, { find, totals }: ChunkReport, wallMs: number): void {
+  if (find === null || find.repro === null) return;
+  hunt.ahead.push({ ...makeCounterexample(find, find.repro, hunt.totals.runs + totals.runs, wallMs), isAheadOfTurn: true });
+}
+
+/** Returns one counterexample for each bug that still waits for lower seeds. A hunt that stops now would otherwise lose them. */
+export function listAheadOfTurn({ ahead, found, chunks, isOver }: Hunt): HuntCounterexample[] {
+  if (isOver) return [];
+
+  const isCounted = (seed: number): boolean => chunks.some(({ first, last }) => first <= seed && seed <= last);
+  const waiting = ahead.filter((each) => !isCounted(each.seed) && !isKnownBug(found, each));
+  return waiting.filter((each, i) => !isKnownBug(waiting.slice(0, i), each));
 }
 
 /** Records that a chunk failed to run. */
@@ -215,26 +235,29 @@ function countReport(hunt: Hunt, { totals, find, aborted, ...chunk }: ChunkRepor
   if (chunk.last < last) hunt.left.push({ first: chunk.last + 1, last });
 }
 
+function makeCounterexample(find: Counterexample, repro: string, runsToFind: number, wallMs: number): HuntCounterexample {
+  return {
+    ...find,
+    repro,
+    reproSeed: find.seed,
+    mutation: find.mutations[0] ?? null,
+    runsToFind,
+    wallMsToFind: Math.round(wallMs),
+    shrunk: false,
+    moreSeeds: [],
+    sentence: '',
+    headline: '',
+    brokenRule: null,
+    harmlessRuns: 0,
+  };
+}
+
 function recordCounterexample(hunt: Hunt, find: Counterexample): void {
-  const [mutation = null] = find.mutations;
   const at = hunt.found.findIndex((each) => bugKey(each) === bugKey(find));
   const known = hunt.found[at];
   if (known !== undefined) hunt.found[at] = withDuplicateSeeds(known, [find.seed]);
   else if (find.repro !== null) {
-    hunt.found.push({
-      ...find,
-      repro: find.repro,
-      reproSeed: find.seed,
-      mutation,
-      runsToFind: hunt.totals.runs,
-      wallMsToFind: Math.round(hunt.wallMs),
-      shrunk: false,
-      moreSeeds: [],
-      sentence: '',
-      headline: '',
-      brokenRule: null,
-      harmlessRuns: 0,
-    });
+    hunt.found.push(makeCounterexample(find, find.repro, hunt.totals.runs, hunt.wallMs));
   } else {
     hunt.aborted = mergeAbortedRunGroups([...hunt.aborted, makeAbortedRunGroup(unreproducedRun(find))]);
     return;

@@ -12,6 +12,7 @@ import { unstartedPrograms } from './client-warnings.ts';
 import { cutShortWarnings } from './cut-short.ts';
 import { figureWarnings, idleWarnings, withoutExplained } from './figure-warnings.ts';
 import { differingListsWarnings } from './member-warnings.ts';
+import { interruptedMoveWarning } from './missed-moves.ts';
 import { misreadSeed } from './misread-values.ts';
 import { isRepeat, type ArmedRule } from './script-account.ts';
 import { NO_PLACE, programWarning, type RunWarning } from './warning.ts';
@@ -71,6 +72,7 @@ function finalWarnings(scenario: Scenario, simulation: ScenarioSimulation): RunW
   const measurements = currentMeasurements(monitor.measurements, ensemble, ensemble.world.now);
   return [
     ...unfiredFaults(simulation),
+    ...monitor.outcome.account.moves.flatMap((move) => interruptedMoveWarning(move) ?? []),
     ...cutShortWarnings(scenario, simulation),
     ...figureWarnings(scenario, withoutExplained(measurements, monitor.outcome.account.warnings)),
     ...(monitor.outcome.account.warnings.some(({ kind }) => kind === 'members') ? [] : differingListsWarnings(scenario, ensemble)),

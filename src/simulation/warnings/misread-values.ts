@@ -61,12 +61,15 @@ function unreplacedVariables({ lines, source }: Scenario): RunWarning[] {
 
 /** An operation's `expect` is always data, even if it reads like a condition. It's meant as data if the script writes it. */
 function misreadResults({ lines, placeOf }: Scenario): RunWarning[] {
-  return lines.flatMap(({ expect = [], path }) =>
-    expect.flatMap((text) => {
-      const advice = adviseOnExpectedResult(text);
+  return lines.flatMap((checked) =>
+    (checked.expect ?? []).flatMap((text) => {
+      const advice = adviseOnExpectedResult(text, checked.verb === 'operation' ? checked.operation : undefined);
       if (advice === null || lines.some((line) => (line.verb === 'operation' || line.verb === 'workload') && line.text.includes(text)))
         return [];
-      return misread(`"expect: ${text}" was compared with the result as plain text. ${advice.text}`, placeOf(siblingPath(path, 'expect')));
+      return misread(
+        `"expect: ${text}" was compared with the result as plain text. ${advice.text}`,
+        placeOf(siblingPath(checked.path, 'expect')),
+      );
     }),
   );
 }

@@ -46,6 +46,7 @@ import { adviseWaitForStop } from './stop-advice.ts';
 import { longSetWatchesWarning, newerTxnWarning, omittedServerWarning, refusedConfigWarning } from './real-refusals.ts';
 import { releaseDifferenceWarning } from './release-differences.ts';
 import { overlappingRestartWarning } from './overlapping-restarts.ts';
+import { followMoveLines, followMoves, type PendingMove } from './missed-moves.ts';
 import { silentHostWarning } from './silent-hosts.ts';
 import { oldTimingWarning } from './old-timing.ts';
 import { followTimingGaps, NO_TIMING_GAPS, type TimingGaps } from '../timing-gaps.ts';
@@ -83,6 +84,7 @@ export interface ScriptAccount {
   idlePeriods: readonly IdlePeriods[];
   oversizedSessions: readonly string[];
   newcomers: readonly Newcomer[];
+  moves: readonly PendingMove[];
   timingGaps: TimingGaps;
 }
 
@@ -128,6 +130,7 @@ export function makeScriptAccount(scenario: Scenario): ScriptAccount {
     idlePeriods: [],
     oversizedSessions: [],
     newcomers: listNewcomers(scenario),
+    moves: [],
     timingGaps: NO_TIMING_GAPS,
   };
 }
@@ -144,6 +147,7 @@ export function updateAccount({ account, calls }: ExpectationState, scenario: Sc
     account.oversizedSessions = followOversizedSessions(account.oversizedSessions, note);
     account.timingGaps = followTimingGaps(account.timingGaps, ensemble, note);
     if (account.unmatchedTerms.length > 0) account.unmatchedTerms = followTerms(account.unmatchedTerms, note);
+    if (account.moves.length > 0) onMoveProgress(account, record.node, note);
     warn(account, modelGapWarning(scenario, ensemble, note));
     warn(account, releaseDifferenceWarning(ensemble, note));
     if (note.type === 'client-returned' || note.type === 'client-sequence-done') {
@@ -170,6 +174,12 @@ function modelGapWarning(scenario: Scenario, ensemble: Ensemble, note: EventNote
   if (note.type === 'recovered') return newerTxnWarning(ensemble, note) ?? omittedServerWarning(ensemble);
   if (note.type === 'node-up' && isServer(ensemble, ensemble.world.record.node)) return refusedConfigWarning(ensemble);
   return oldTimingWarning(scenario, ensemble, note);
+}
+
+function onMoveProgress(account: ScriptAccount, node: number, note: EventNote): void {
+  const { moves, warning } = followMoves(account.moves, node, note);
+  account.moves = moves;
+  warn(account, warning);
 }
 
 function onSession(account: ScriptAccount, scenario: Scenario, ensemble: Ensemble, timeoutMs: number): void {
@@ -213,6 +223,7 @@ function onDriverEvent(account: ScriptAccount, scenario: Scenario, ensemble: Ens
     if (note.type !== 'acted' || current === null) continue;
     warn(account, strandedWarning(ensemble, current.line, note.action));
     warn(account, copiedFaultWarning(world, current.line, note));
+    account.moves = followMoveLines(scenario, account.moves, current.line, note);
     account.current = { ...current, acted: [...current.acted, note] };
     armRule(account, world, note.action, current.line);
   }

@@ -1,0 +1,71 @@
+// A `move` that doesn't put its client on the named server gets a warning, whose advice works.
+
+import { expect, test } from 'vitest';
+import { notesOf } from '../../src/actions/note.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
+import { repeats } from '../support/sample.ts';
+
+const MOVE = 'move: { client: alice, to: s1 }';
+const ON_S2 = 'until: all serving, move: { client: alice, to: s2 }, until: alice is connected to s2';
+const LAG = 'delay: { type: COMMIT, to: s1, by: 50ms }, alice: create /a';
+
+/** Also returns the server to which Alice last connected, according to the trace. */
+function play(lines: string, seed = 1, rest = '') {
+  const run = openRun(parseScenario(`seed: ${seed}\nclients: [alice]\nscript: [${ON_S2}, ${lines}]\n${rest}`, 't.yaml'));
+  let server = '';
+  const { warnings, expectations } = runToEnd(run, ({ world }) => {
+    for (const note of notesOf(world.record)) {
+      if (note.type === 'client-state' && note.state === 'CONNECTED') server = world.nodes[note.server!]!.name;
+    }
+  });
+  return { server, warnings: warnings.map(({ text }) => text), isMet: expectations.every(({ ok }) => ok) };
+}
+
+const advisedLines = (warning: string): string[] => warning.match(/"until: [^"]*"/g)!.map((line) => `{ until: "${line.slice(8)} }`);
+
+test('a move gets a warning exactly if its client ends on another server', () => {
+  const servers = new Set<string>();
+  for (let seed = 1; seed <= repeats(200, 12); seed++) {
+    const { server, warnings } = play(`delay: { type: COMMIT, to: s1, by: ${(seed % 4) * 700 + 1}us }, alice: create /a, ${MOVE}`, seed);
+    expect(warnings, `seed ${seed}`).toEqual(
+      server === 's1' ? [] : [expect.stringContaining('ended on another server, because s1 was behind')],
+    );
+    servers.add(server === 's1' ? 'named' : 'other');
+  }
+  expect(servers.size).toBe(2);
+});
+
+test('the advised lines bring the client to a lagging server', () => {
+  const [before, after] = advisedLines(play(`${LAG}, ${MOVE}`).warnings[0]!);
+  expect(play(`${LAG}, ${before}, ${MOVE}, ${after}`)).toEqual({ server: 's1', warnings: [], isMet: true });
+});
+
+test("a move to a server that's down doesn't blame a lag", () => {
+  expect(play(`kill: s1, ${MOVE}, wait: 3s`).warnings).toEqual([expect.stringMatching(/ended on another server\. Add "[^"]*" after it$/)]);
+});
+
+test.for(['partition: [[s1, alice]]', 'kill: s1', 'pause: s1', 'kill: alice'])(
+  '"%s" interrupts a move, unless the script waits',
+  (fault) => {
+    const { warnings } = play(`${MOVE}, ${fault}`);
+    expect(warnings).toEqual([expect.stringContaining(`hadn't finished when "${fault.slice(0, 4)}`)]);
+    expect(play(`${MOVE}, ${advisedLines(warnings[0]!)[0]}, ${fault}`)).toMatchObject({ warnings: [], isMet: true });
+  },
+);
+
+test.for([
+  ['awaits the refusal', `${LAG}, ${MOVE}, until: s1 noted connect-refused-newer-zxid`, ''],
+  ['expects the refusal', `${LAG}, ${MOVE}`, 'expect: [trace: { note: connect-refused-newer-zxid }]'],
+  ['checks where the client went', `${LAG}, ${MOVE}, until: "alice is connected to s2, s3"`, ''],
+  ['injects a fault elsewhere', `${MOVE}, kill: s2`, ''],
+  ['interrupts the move on purpose', `{ ${MOVE}, async: true }, kill: s1`, ''],
+  ['moves the client again', `${LAG}, ${MOVE}, move: { client: alice, to: s3 }`, ''],
+])('a script that %s gets no warning', ([, lines, rest]) => {
+  expect(play(lines!, 1, rest)).toMatchObject({ warnings: [], isMet: true });
+});
+
+test("a check after the next fault doesn't show where the move ended", () => {
+  const { warnings } = play(`${LAG}, ${MOVE}, until: alice is connected, kill: s1, until: "alice is connected to s2, s3"`);
+  expect(warnings).toEqual([expect.stringContaining('ended on another server')]);
+});
