@@ -29,11 +29,11 @@ jobs:
   tiers:
     runs-on: ubuntu-latest
     container: node:20-bookworm
-    timeout-minutes: 90
+    timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:
-        tier: [downloads, slow, browser, real]
+        tier: [downloads, slow --shard=1/4, slow --shard=2/4, slow --shard=3/4, slow --shard=4/4, browser, real]
     steps:
       - uses: actions/checkout@v7
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
@@ -41,6 +41,6 @@ jobs:
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: failures-${{ matrix.tier }}
+          name: failures-${{ strategy.job-index }}
           path: test-results/failures
           if-no-files-found: ignore

@@ -6,10 +6,10 @@ import { newFolder } from '../support/folder.ts';
 import { tiersOfMode } from '../support/tiers.ts';
 
 /** Runs the script with stand-ins for everything that installs or tests, and returns its calls of npm and npx. */
-function runCi(...tiers: string[]) {
+function runCi(tiers: string[] = [], failing = '') {
   const bin = newFolder();
   for (const tool of ['node', 'npm', 'npx', 'sudo', 'apt-get', 'micromamba']) {
-    writeFileSync(join(bin, tool), `#!/bin/sh\necho ${tool} "$@"\necho "in $PWD"\n`, { mode: 0o755 });
+    writeFileSync(join(bin, tool), `#!/bin/sh\necho ${tool} "$@"\necho "in $PWD"\nexit ${tool === failing ? 7 : 0}\n`, { mode: 0o755 });
   }
   const env = { ...process.env, PATH: `${bin}:${process.env['PATH']}` };
   const { status, stdout } = spawnSync('bash', ['.ci/run', ...tiers], { encoding: 'utf8', env });
@@ -23,10 +23,19 @@ test('CI runs every tier, with the download limits right after the quick tests',
 });
 
 test('CI runs the quick tier in a folder with a space and a non-ASCII letter', () => {
-  expect(runCi('quick').stdout).toMatch(/^npm test\nin .*á.* \(1\)$/m);
+  expect(runCi(['quick']).stdout).toMatch(/^npm test\nin .*á.* \(1\)$/m);
 });
 
 test('CI runs one tier alone, and refuses an unknown one', () => {
-  expect(runCi('browser')).toMatchObject({ status: 0, calls: ['npx vitest run --mode browser'] });
-  expect(runCi('browsers')).toMatchObject({ status: 2, calls: [] });
+  expect(runCi(['browser'])).toMatchObject({ status: 0, calls: ['npx vitest run --mode browser'] });
+  expect(runCi(['browsers'])).toMatchObject({ status: 2, calls: [] });
+});
+
+test('an option goes to the long tiers, or to the full run', () => {
+  expect(runCi(['slow', '--shard=1/4']).calls).toEqual(['npx vitest run --mode slow --shard=1/4']);
+  expect(runCi(['full', '--part=2/5']).calls).toEqual(['npm run test:all -- --part=2/5']);
+});
+
+test('a failed check ends CI, although tools are being installed beside it', () => {
+  expect(runCi([], 'npm')).toMatchObject({ status: 7, calls: ['npm run lint:all'] });
 });

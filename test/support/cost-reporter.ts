@@ -1,21 +1,50 @@
-// Prints what the tests cost.
+// Reports what the tests cost, or saves it. It never fails a run, because a slow or busy machine mustn't block a change.
 
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import type { Reporter, TestModule } from 'vitest/node';
+import { describeCosts, recordCosts, type MeasuredFile } from './costs.ts';
+import { MEASURES_CHILDREN } from './cpu-time.ts';
+import { readDurations, SAVES_DURATIONS, writeDurations } from './durations.ts';
+import { IS_FULL_RUN } from './sample.ts';
+import { notRun } from './suites.ts';
 
 export class CostReporter implements Reporter {
   onTestRunEnd(modules: readonly TestModule[]): void {
-    for (const module of modules) {
-      const tests = [...module.children.allTests()].map((test) => ({
-        name: test.fullName,
-        seconds: test.meta().cpuSeconds ?? test.diagnostic()!.duration / 1000,
-        why: test.meta().longBecause,
-      }));
-      const inTests = tests.reduce((sum, { seconds }) => sum + seconds, 0);
-      console.log(
-        `CPU ${module.meta().cpuSeconds?.toFixed(1)} s (${inTests.toFixed(1)} in ${tests.length} tests) ${module.relativeModuleId} ${module.meta().calibrationSeconds ?? ''}`,
-      );
-      for (const { name, seconds, why } of tests.filter(({ seconds }) => seconds >= 0.8))
-        console.log(`    ${seconds.toFixed(1)} ${why ? '(reason) ' : ''}${name.slice(0, 110)}`);
-    }
+    const whole = modules.filter(ranWhole);
+    const files = whole.map(measurementOf);
+
+    const lines = SAVES_DURATIONS ? save(whole, files) : IS_FULL_RUN ? [] : describeCosts(readDurations(), files);
+    process.stdout.write(lines.map((line) => `${line}\n`).join(''));
   }
+}
+
+/** Whether every test of the file passed, apart from suites that need a missing tool. A filter such as `-t` skips the others. */
+export function ranWhole(module: TestModule): boolean {
+  const tests = [...module.children.allTests()];
+  return module.ok() && tests.every((test) => test.result().state === 'passed' || test.fullName.includes(notRun));
+}
+
+function measurementOf(module: TestModule): MeasuredFile {
+  const tests = [...module.children.allTests('passed')].map((test) => {
+    const { cpuSeconds = 0, longBecause } = test.meta();
+    return { name: test.fullName, cpuSeconds, hasReason: longBecause !== undefined };
+  });
+  const { cpuSeconds = 0 } = module.meta();
+  return { path: module.relativeModuleId, cpuSeconds, wallSeconds: module.diagnostic().duration / 1000, tests };
+}
+
+function save(modules: readonly TestModule[], files: readonly MeasuredFile[]): string[] {
+  if (!MEASURES_CHILDREN) return ["No durations were saved, because only Linux reports the CPU time of a test's child processes."];
+
+  const calibrations = modules.flatMap((module) => module.meta().calibrationSeconds ?? []);
+  if (calibrations.length === 0) return ['No durations were saved, because no file ran and passed all of its tests.'];
+
+  const durations = recordCosts(readDurations(), files, calibrations, IS_FULL_RUN);
+  writeDurations(Object.fromEntries(Object.entries(durations).filter(([path]) => existsSync(path))));
+
+  mkdirSync('test-results', { recursive: true });
+  writeFileSync('test-results/costs.json', `${JSON.stringify({ calibrations, files }, null, 1)}\n`);
+  return [
+    `Saved ${files.length} entries in test/support/durations.json. Each test's CPU time on this machine is in test-results/costs.json.`,
+  ];
 }

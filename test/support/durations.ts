@@ -1,4 +1,4 @@
-// What each test file costs, and what they may cost together. The figures are committed, so that a test can check their sum without timing anything.
+// What each test file costs. The figures are committed, so that a test can check their sum without timing anything.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { tierOf } from './tiers.ts';
@@ -7,7 +7,7 @@ import { tierOf } from './tiers.ts';
 export interface Duration {
   /** CPU time in CI, with child processes. */
   readonly cpu: number;
-  /** Only for ordering, because files that wait for real servers take longer than their CPU time. */
+  /** Only for a file that mostly waits, such as for real servers, so that it starts early. */
   readonly wall?: number;
   /** CPU time in `npm run test:all`, if that runs more of the file. */
   readonly full?: number;
@@ -15,18 +15,10 @@ export interface Duration {
 
 export type Durations = Readonly<Record<string, Duration>>;
 
-declare module 'vitest' {
-  interface TaskMeta {
-    cpuSeconds?: number;
-    calibrationSeconds?: number;
-    longBecause?: string;
-  }
-}
-
 export const SAVES_DURATIONS = process.env['ZABLAB_SAVE_DURATIONS'] === '1';
 
 /** What a file counts as until it has an entry. */
-const DEFAULT_SECONDS = { quick: 1, long: 20 };
+export const DEFAULT_SECONDS = { quick: 1, long: 20 };
 
 const FILE = 'test/support/durations.json';
 
@@ -47,4 +39,27 @@ export function writeDurations(durations: Durations): void {
 
 export function durationOf(durations: Durations, path: string): Duration {
   return durations[path] ?? { cpu: tierOf(path) === 'quick' ? DEFAULT_SECONDS.quick : DEFAULT_SECONDS.long };
+}
+
+/** Returns a file's CPU seconds in CI, or in the full run. */
+export function costOf(durations: Durations, path: string, isFullRun = false): number {
+  const { cpu, full = 0 } = durationOf(durations, path);
+  return isFullRun ? Math.max(cpu, full) : cpu;
+}
+
+export function sumCosts(durations: Durations, paths: readonly string[], isFullRun = false): number {
+  return paths.reduce((sum, path) => sum + costOf(durations, path, isFullRun), 0);
+}
+
+/** Returns `count` groups of about the same cost. They depend only on which files there are, so machines that each take one agree. */
+export function splitByCost(paths: readonly string[], count: number, costOfPath: (path: string) => number): string[][] {
+  const groups = Array.from({ length: count }, () => ({ paths: [] as string[], cost: 0 }));
+
+  for (const path of paths.toSorted((a, b) => costOfPath(b) - costOfPath(a) || (a < b ? -1 : 1))) {
+    const lightest = groups.reduce((best, group) => (group.cost < best.cost ? group : best));
+    lightest.paths.push(path);
+    lightest.cost += costOfPath(path);
+  }
+
+  return groups.map((group) => group.paths);
 }

@@ -13,7 +13,8 @@ test('divides', () => {});`;
 
 function outputOf(mode: string, files: Record<string, string>): string {
   const root = newFolder();
-  mkdirSync(join(root, 'test'));
+  mkdirSync(join(root, 'test/support'), { recursive: true });
+  writeFileSync(join(root, 'test/support/durations.json'), '{ "test/good.test.js": { "cpu": 0 } }');
   symlinkSync(resolve('node_modules'), join(root, 'node_modules'));
   writeFileSync(join(root, 'package.json'), '{ "type": "module" }');
   writeFileSync(
@@ -24,7 +25,9 @@ export default (env) => ({ test: { globals: true, reporters: config(env).test.re
   for (const [name, code] of Object.entries(files)) writeFileSync(join(root, 'test', name), code);
 
   const words = [resolve('node_modules/vitest/vitest.mjs'), 'run', '--mode', mode];
-  const { stdout, stderr } = spawnSync(process.execPath, words, { cwd: root, encoding: 'utf8', env: { ...process.env, NO_COLOR: '1' } });
+  const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith('ZABLAB'));
+  const env = { ...Object.fromEntries(inherited), NO_COLOR: '1' };
+  const { stdout, stderr } = spawnSync(process.execPath, words, { cwd: root, encoding: 'utf8', env });
   return stdout + stderr;
 }
 
@@ -36,6 +39,8 @@ test('the quick tier shows a failure with its logs, what was skipped, and nothin
   expect(output).not.toMatch(/good\.test|chatter|✓/);
 });
 
-test('the long tiers name each file as it ends', () => {
-  expect(outputOf('slow,browser,real', { 'good.test.js': PASSING })).toContain('✓ test/good.test.js');
+test('the long tiers name each file as it ends, and a file that has no recorded cost', () => {
+  const output = outputOf('slow,browser,real', { 'good.test.js': PASSING, 'new.test.js': PASSING });
+  expect(output).toContain('✓ test/good.test.js');
+  expect(output.match(/.* has no recorded cost/g)).toEqual(['  test/new.test.js has no recorded cost']);
 });

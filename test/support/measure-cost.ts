@@ -5,26 +5,40 @@ import { calibrationSeconds, cpuSeconds } from './cpu-time.ts';
 import { SAVES_DURATIONS } from './durations.ts';
 import { tierOf } from './tiers.ts';
 
-const { file } = TestRunner.getCurrentSuite();
-const fileStart = cpuSeconds();
+declare module 'vitest' {
+  interface TaskMeta {
+    cpuSeconds?: number;
+    calibrationSeconds?: number;
+    longBecause?: string;
+  }
+}
 
-afterAll(() => {
-  file.meta.cpuSeconds = cpuSeconds() - fileStart;
-  // Each file calibrates, so that the calibration meets the same load as the tests.
-  if (SAVES_DURATIONS) file.meta.calibrationSeconds = Math.min(calibrationSeconds(), calibrationSeconds());
+const { file } = TestRunner.getCurrentSuite();
+
+const MEASURED_BEFORE = Symbol.for('zablab.measuredBefore');
+const isFirstInProcess = !(MEASURED_BEFORE in globalThis);
+Reflect.set(globalThis, MEASURED_BEFORE, true);
+
+let fileStart = cpuSeconds();
+let testStart = fileStart;
+
+beforeAll(() => {
+  testStart = cpuSeconds();
+  // Whichever file comes first loads the simulator for all the others.
+  if (isFirstInProcess) fileStart = testStart;
 });
 
 // A reading takes milliseconds, which is more than most quick tests do.
 if (tierOf(file.name) !== 'quick') {
-  let testStart = fileStart;
-
-  beforeAll(() => {
-    testStart = cpuSeconds();
-  });
-
   afterEach(({ task }) => {
     const now = cpuSeconds();
     task.meta.cpuSeconds = now - testStart;
     testStart = now;
   });
 }
+
+afterAll(() => {
+  file.meta.cpuSeconds = cpuSeconds() - fileStart;
+  // Each file calibrates, so that the calibration meets the same load as the tests.
+  if (SAVES_DURATIONS) file.meta.calibrationSeconds = Math.min(calibrationSeconds(), calibrationSeconds());
+});

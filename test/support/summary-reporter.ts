@@ -2,7 +2,7 @@
 
 import type { Reporter, SerializedError, TestModule } from 'vitest/node';
 import { notRun } from './suites.ts';
-import { leftOutLines, overBudgetLines, type Tier } from './tiers.ts';
+import { leftOutLines, type Tier } from './tiers.ts';
 
 /** Number of test files from which a run counts as a full run. */
 const WHOLE_RUN = 100;
@@ -40,7 +40,7 @@ function slowest(modules: readonly TestModule[], count: number): string[] {
   if (modules.length < WHOLE_RUN) return [];
   const timed = modules.map((module) => ({ path: module.relativeModuleId, ms: module.diagnostic().duration }));
   const longest = timed.toSorted((a, b) => b.ms - a.ms).slice(0, count);
-  return [`slowest files: ${longest.map(({ path, ms }) => `${path} ${Math.round(ms / 1000)} s`).join(', ')}`, ...overBudgetLines(timed)];
+  return [`slowest files: ${longest.map(({ path, ms }) => `${path} ${Math.round(ms / 1000)} s`).join(', ')}`];
 }
 
 function suitesNotRun(modules: readonly TestModule[]): string[] {

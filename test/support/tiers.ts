@@ -1,5 +1,7 @@
 // The test tiers. A file's path decides its tier, so every test belongs to exactly one.
 
+import { readdirSync } from 'node:fs';
+
 export const TIERS = {
   quick: 'everything else, with a smoke test each for a hunt, a lab, and zablab/node',
   downloads: 'the limits on what the web UI downloads',
@@ -12,6 +14,12 @@ export type Tier = keyof typeof TIERS;
 
 /** How long a test waits for a browser or another process. */
 export const WAIT_MS = 120_000;
+
+/** Returns the paths of the files in `test` that have this ending. */
+export function listTestFiles(ending = '.test.ts'): string[] {
+  const names = readdirSync('test', { recursive: true, encoding: 'utf8' });
+  return names.filter((name) => name.endsWith(ending)).map((name) => `test/${name.replaceAll('\\', '/')}`);
+}
 
 export function tierOf(path: string): Tier {
   if (path === 'test/browser/downloads.test.ts') return 'downloads';
@@ -33,15 +41,4 @@ export function leftOutLines(ran: readonly Tier[]): string[] {
   const left = tiersOfMode('all').filter((tier) => !ran.includes(tier));
   if (left.length === 0) return [];
   return ['Left out of this run (`npm run test:all` runs everything):', ...left.map((tier) => `  ${tier}: ${TIERS[tier]}`)];
-}
-
-/** A budget in seconds would depend on the machine. */
-const QUICK_FILE_PERCENT_MAX = 8;
-
-/** Names the files that take too large a share of the quick tier's time. */
-export function overBudgetLines(files: readonly { readonly path: string; readonly ms: number }[]): string[] {
-  const quick = files.filter(({ path }) => tierOf(path) === 'quick');
-  const budgetMs = (quick.reduce((sum, { ms }) => sum + ms, 0) * QUICK_FILE_PERCENT_MAX) / 100;
-  const advice = `takes over ${QUICK_FILE_PERCENT_MAX}% of the quick tier. Move its long tests to the slow tier`;
-  return quick.filter(({ ms }) => ms > budgetMs).map(({ path }) => `${path} ${advice}`);
 }
