@@ -383,6 +383,8 @@ export class ProgramRuntime {
 
   #observe(ensemble: Ensemble): void {
     const { record } = ensemble.world;
+    this.testWarnings.followDisks(record);
+
     const notes = notesOf(record);
     for (const note of notes) {
       if (RECEIVED.includes(note.type) && !isServer(ensemble, record.node) && record.node !== ensemble.outside?.node)

@@ -4,6 +4,7 @@
  */
 import type { Action } from '../actions/action.ts';
 import { isControlVerb } from '../actions/catalog.ts';
+import type { EventRecord } from '../kernel/world.ts';
 import { violatedText, violationsInEventOrder } from '../simulation/failure-text.ts';
 import { failsRun, type ExpectationResult } from '../simulation/outcome.ts';
 import { buildRunResult } from '../simulation/result.ts';
@@ -25,6 +26,8 @@ interface RunningTest {
   readonly violation: ViolationRecord | null;
 }
 
+type DiskAction = Extract<Action, { readonly type: 'disk' }>;
+
 const IDLE_FAULT_KINDS: readonly WarningKind[] = ['no-effect', 'never-fired'];
 /** Many of the command's other warnings hold only at a run's end, or are about what the test's own code may yet do. */
 const PRINTED_KINDS: readonly WarningKind[] = [...IDLE_FAULT_KINDS, 'timeout-changed', 'releases-differ'];
@@ -39,6 +42,8 @@ export class TestWarnings {
   readonly #own: TestWarning[] = [];
   /** The scenario's failures; null until it has ended. */
   #verdict: readonly TestWarning[] | null;
+  /** The drawn faults on disks that no operation has met yet. */
+  #waitingOnDisks: readonly DiskAction[] = [];
   /** The index of the first script line that came after a drawn fault. */
   #firstDisturbedLine = Infinity;
   /** How far the scenario had come at the last printing, which most waits don't change. */
@@ -79,12 +84,19 @@ export class TestWarnings {
   recordDrawn(action: Action): void {
     if (this.drawn.length === 0) this.#firstDisturbedLine = Math.max(0, scriptStateOf(this.#test.run.ensemble.world).line);
     this.drawn.push(action);
+    if (action.type === 'disk') this.#waitingOnDisks = [...this.#waitingOnDisks, action];
   }
 
-  /** Returns the drawn actions, except for faults on packets that have matched none. */
+  /** Call this for each event. */
+  followDisks(record: EventRecord): void {
+    if (this.#waitingOnDisks.length > 0) this.#waitingOnDisks = this.#waitingOnDisks.filter((action) => !meetsDiskFault(record, action));
+  }
+
+  /** Returns the drawn actions, except for those that still wait for a packet or a disk's operation. */
   listEffectiveDrawn(): Action[] {
     const { unfired } = this.#test.simulation.monitor.outcome.account;
-    return this.drawn.filter((drawn) => !unfired.some(({ action }) => action === drawn));
+    const waiting = [...unfired.map(({ action }) => action), ...this.#waitingOnDisks];
+    return this.drawn.filter((action) => !waiting.includes(action));
   }
 
   /** Call this between events, when the test will do nothing more before the time `until`. */
@@ -195,4 +207,12 @@ export class TestWarnings {
     const disturbed = this.#test.run.scenario.lines.slice(this.#firstDisturbedLine);
     return disturbed.some((line) => line.place === place && line.verb !== 'operation' && !isControlVerb(line.verb));
   }
+}
+
+function meetsDiskFault(record: EventRecord, { node, faults }: DiskAction): boolean {
+  if (record.node !== node) return false;
+  if (faults.slow !== undefined) return record.effect?.type === 'fsync';
+
+  const { input } = record;
+  return input?.type === 'failed' && 'error' in input && input.error !== 'broken';
 }

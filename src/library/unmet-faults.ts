@@ -23,7 +23,9 @@ export interface Exposure {
 export const NO_EXPOSURE: Exposure = { runs: 0, hasMetFault: false, hasClient: false, hasRestartableClient: false, longestUs: 0 };
 
 /** Most seeds have a fault of any one kind within this time. */
-const AMPLE_MS = 30_000;
+const AMPLE_US = 20_000_000;
+/** `sim.now` also counts the first election. */
+const ADVISED_NOW_MS = 30_000;
 
 const KINDS_WITH_CLIENT: readonly string[] = ['pause', 'disconnect', ...OPTIONAL_FAULT_KINDS];
 
@@ -54,15 +56,15 @@ function describeUnmetFaults({ runs, hasClient, longestUs }: Exposure, kinds: Ki
   if (runs === 0) return 'forSeeds had no seeds, so the test never ran. Pass a count such as 20, or a list of seeds';
 
   const asked = kinds === undefined ? '' : ` (${kinds.join(', ')})`;
-  const finding = `forSeeds passed ${pluralize(runs, 'seed')} without meeting a fault${asked}`;
+  const finding = `forSeeds passed ${pluralize(runs, 'seed')} without meeting a random fault${asked}`;
   if (!hasClient && kinds?.every((kind) => KINDS_WITH_CLIENT.includes(kind)) === true) {
     return `${finding}, because there's no client. Add one, as in clients: ['alice']`;
   }
 
-  if (longestUs >= AMPLE_MS * 1000) {
+  if (longestUs >= AMPLE_US) {
     return `${finding}. Check that the test gives these faults a target, and that no client's faults option rules them out, or try more seeds`;
   }
 
-  const remedy = `Repeat the test's work until sim.now reaches ${AMPLE_MS}, or try more seeds. If it needs no faults, pass faults: []`;
+  const remedy = `Repeat the test's work until sim.now reaches ${ADVISED_NOW_MS}, or try more seeds. If it needs no faults, pass faults: []`;
   return `${finding}. Faults can be seconds apart, and no run gave them more than ${shortTimeText(longestUs)} of virtual time. ${remedy}`;
 }

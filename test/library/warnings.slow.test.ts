@@ -200,7 +200,7 @@ test('forSeeds warns once if no run met a fault, and its advice helps', async ()
   await forSeeds(3, options, writeOnce);
   expect(printed).toEqual([
     expect.stringMatching(
-      /^Warning: forSeeds passed 3 seeds without meeting a fault \(partition\).* 0\.00\d s .*\n.*warnings\.slow\.test\.ts/,
+      /^Warning: forSeeds passed 3 seeds without meeting a random fault \(partition\).* 0\.00\d s .*\n.*warnings\.slow\.test\.ts/,
     ),
   ]);
 
@@ -210,14 +210,40 @@ test('forSeeds warns once if no run met a fault, and its advice helps', async ()
   expect(printed).toEqual([]);
 });
 
+test("a disk's fault counts only once an operation has met it", async () => {
+  const options: SeedsSetup = { clients: ['alice'], faults: ['disk'] };
+  const outcomes = new Set<string>();
+
+  for (let seed = 1; seed <= 8; seed++) {
+    for (const isWriting of [false, true]) {
+      printed = [];
+      let scenario = '';
+      await forSeeds([seed], options, async (sim) => {
+        if (isWriting) sim.fault({ workload: { clients: 'alice', do: 'set / x', rate: '20/s' } });
+        await sim.advance(1500);
+        scenario = sim.toScenario();
+      });
+      const kind = /full: true|slow: \d\d/.exec(scenario)?.[0].slice(0, 4);
+      if (kind !== undefined) outcomes.add(`${kind}, ${isWriting ? 'writing' : 'idle'}: ${printed.length} warnings`);
+    }
+  }
+
+  expect([...outcomes].toSorted()).toEqual([
+    'full, idle: 1 warnings',
+    'full, writing: 0 warnings',
+    'slow, idle: 1 warnings',
+    'slow, writing: 0 warnings',
+  ]);
+});
+
 test.for<[string, () => Promise<void>, string]>([
-  ['has the default faults', () => forSeeds(1, {}, async () => {}), 'passed 1 seed without meeting a fault. '],
+  ['has the default faults', () => forSeeds(1, {}, async () => {}), 'passed 1 seed without meeting a random fault. '],
   ['has no seeds', () => forSeeds([], {}, async () => {}), 'no seeds'],
   ['has no client', () => forSeeds(1, { faults: ['expire'] }, (sim) => sim.advance(20_000)), "there's no client"],
-  ['takes over Node', () => forAppSeeds(1, { faults: ['partition'] }, async () => {}), 'without meeting a fault'],
+  ['takes over Node', () => forAppSeeds(1, { faults: ['partition'] }, async () => {}), 'without meeting a random fault'],
   [
     'sends no request for a fault to hit',
-    () => forSeeds(2, { clients: ['alice'], faults: ['lose-reply'] }, (sim) => sim.advance(30_000)),
+    () => forSeeds(2, { clients: ['alice'], faults: ['lose-reply'] }, (sim) => sim.until(() => sim.now >= 30_000)),
     'gives these faults a target',
   ],
   [

@@ -36,13 +36,15 @@ test('a move gets a warning exactly if its client ends on another server', () =>
   expect(servers.size).toBe(2);
 });
 
-test('the advised lines bring the client to a lagging server', () => {
-  const [before, after] = advisedLines(play(`${LAG}, ${MOVE}`).warnings[0]!);
-  expect(play(`${LAG}, ${before}, ${MOVE}, ${after}`)).toEqual({ server: 's1', warnings: [], isMet: true });
-});
+test.for([
+  ['lags', LAG],
+  ['has just started', 'kill: s1, start: s1'],
+])('the advised lines bring the client to a server that %s', ([, setup]) => {
+  const [warning] = play(`${setup}, ${MOVE}`).warnings;
+  expect(warning!.includes('was behind')).toBe(setup === LAG);
 
-test("a move to a server that's down doesn't blame a lag", () => {
-  expect(play(`kill: s1, ${MOVE}, wait: 3s`).warnings).toEqual([expect.stringMatching(/ended on another server\. Add "[^"]*" after it$/)]);
+  const [before, after] = advisedLines(warning!);
+  expect(play(`${setup}, ${before}, ${MOVE}, ${after}`)).toEqual({ server: 's1', warnings: [], isMet: true });
 });
 
 test.for(['partition: [[s1, alice]]', 'kill: s1', 'pause: s1', 'kill: alice'])(

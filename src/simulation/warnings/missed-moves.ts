@@ -78,9 +78,9 @@ export function interruptedMoveWarning({ line, fault }: PendingMove): RunWarning
 function strayMoveWarning({ line, wasServerBehind }: PendingMove): RunWarning {
   const { to } = line.value;
   const problem = wasServerBehind ? `, because ${to} was behind the client` : '';
-  const catchUp = wasServerBehind ? `"until: same tree on ${to === 'leader' ? 'all' : `leader, ${to}`}" before the move, and ` : '';
+  const ready = wasServerBehind ? `same tree on ${to === 'leader' ? 'all' : `leader, ${to}`}` : `${to} serving`;
 
-  const text = `"${line.text}" ended on another server${problem}. Add ${catchUp}${arrivalLine(line)} after it`;
+  const text = `"${line.text}" ended on another server${problem}. Add "until: ${ready}" before the move, and ${arrivalLine(line)} after it`;
   return { kind: 'too-early', text, place: line.place };
 }
 
