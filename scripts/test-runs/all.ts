@@ -3,9 +3,9 @@
 
 import { readDurations } from '../../test/support/durations.ts';
 import { listTestFiles } from '../../test/support/tiers.ts';
-import { runVitest } from './commands.ts';
+import { git, INTERRUPTED, runVitest } from './commands.ts';
 import { chooseParts, type Part } from './parts.ts';
-import { findProgressFile, PROGRESS_FOLDER, readPassed } from './progress.ts';
+import { findProgressFile, PROGRESS_FOLDER, readPassed, writePassed } from './progress.ts';
 
 const FULL_RUN = { ZABLAB_ALL_SEEDS: '1' };
 
@@ -22,21 +22,36 @@ function main(args: readonly string[]): number {
     return 2;
   }
 
-  const progress = findProgressFile();
-  const failed = parts.filter((part) => !runPart(part, progress));
+  // Ctrl-C reaches Vitest too. This process stays, to check what it has recorded.
+  process.on('SIGINT', () => undefined);
 
-  if (failed.length > 0) console.log(`\nFailed parts: ${failed.map(({ name }) => name).join(', ')}`);
+  const progress = findProgressFile();
+  const failed: string[] = [];
+  for (const part of parts) {
+    const status = runPart(part, progress);
+    if (status === 'outdated') return 1;
+    if (status === INTERRUPTED) return INTERRUPTED;
+    if (status !== 0) failed.push(part.name);
+  }
+
+  if (failed.length > 0) console.log(`\nFailed parts: ${failed.join(', ')}`);
   console.log(describeProgress(files, progress));
   return failed.length === 0 ? 0 : 1;
 }
 
-/** Returns whether the part has passed. */
-function runPart({ name, files }: Part, progress: string | null): boolean {
+/** Returns Vitest's exit code, unless the project has changed meanwhile. */
+function runPart({ name, files }: Part, progress: string | null): number | 'outdated' {
   const passed = readPassed(progress);
   const left = files.filter((path) => !passed.has(path));
   console.log(`\nPart ${name}: ${left.length} of its ${files.length} files are left to run.`);
+  if (left.length === 0) return 0;
 
-  return left.length === 0 || runVitest(left, { ...FULL_RUN, ...(progress !== null && { ZABLAB_PROGRESS_FILE: progress }) }) === 0;
+  const status = runVitest(left, { ...FULL_RUN, ...(progress !== null && { ZABLAB_PROGRESS_FILE: progress }) });
+  if (progress === null || findProgressFile() === progress) return status;
+
+  writePassed(progress, passed);
+  console.log(`The project's files changed during part ${name}, so its results don't count. Run \`npm run test:all\` again.`);
+  return 'outdated';
 }
 
 function describeProgress(files: readonly string[], progress: string | null): string {
@@ -44,8 +59,10 @@ function describeProgress(files: readonly string[], progress: string | null): st
 
   const passed = readPassed(progress);
   const count = files.filter((path) => passed.has(path)).length;
-  if (count === files.length) return `All ${count} files have passed on this commit. To run them again, delete ${PROGRESS_FOLDER}.`;
-  return `${count} of ${files.length} files have passed on this commit. \`npm run test:all\` runs the rest.`;
+  const state = git('status', '--porcelain') === '' ? 'on this commit' : 'with your uncommitted changes';
+
+  if (count === files.length) return `All ${count} files have passed ${state}. To run them again, delete ${PROGRESS_FOLDER}.`;
+  return `${count} of ${files.length} files have passed ${state}. \`npm run test:all\` runs the rest, including any that lacked a tool.`;
 }
 
 process.exitCode = main(process.argv.slice(2));

@@ -15,12 +15,13 @@ export function gitPaths(command: string, ...args: string[]): string[] {
 
 export const listUntracked = (): string[] => gitPaths('ls-files', '--others', '--exclude-standard');
 
-/** Returns Vitest's exit code. After Ctrl-C, it ends this process too. */
+export const INTERRUPTED = 130;
+
+/** Returns Vitest's exit code. */
 export function runVitest(args: readonly string[], env: Readonly<Record<string, string>> = {}): number {
   const { status } = spawnSync(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', ...args], {
     stdio: 'inherit',
     env: { ...process.env, ...env },
   });
-  if (status === null || status === 130) process.exit(130);
-  return status;
+  return status ?? INTERRUPTED;
 }

@@ -1,13 +1,14 @@
 // Remembers which files have passed the full run, for as long as nothing changes.
 
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { SAVES_DURATIONS } from '../../test/support/durations.ts';
 import { git, listUntracked } from './commands.ts';
 
 export const PROGRESS_FOLDER = 'test-results/test-all';
 
-/** The variables that change what a passing file has shown. */
-const SETTINGS: readonly string[] = ['ZABLAB_REQUIRE', 'ZABLAB_SEED', 'ZABLAB_SAVE_DURATIONS'];
+/** Their values change what a passing file has shown. Other variables name a tool, whose place doesn't matter. */
+const SETTINGS: readonly string[] = ['ZABLAB_REQUIRE', 'ZABLAB_SEED'];
 
 /** Returns the file for this commit, its uncommitted changes, and the tests' settings. Returns null without Git, which can't tell what has changed. */
 export function findProgressFile(): string | null {
@@ -15,10 +16,12 @@ export function findProgressFile(): string | null {
   const isOwnRepository = git('rev-parse', '--show-prefix')?.trim() === '';
   if (commit === null || !isOwnRepository) return null;
 
-  // Saved durations change only the order of the tests.
-  const changes = git('diff', 'HEAD', '--binary', '--', '.', ':!test/support/durations.json');
-  const settings = Object.entries(process.env).filter(([name]) => SETTINGS.includes(name));
-  const hash = createHash('sha1').update(JSON.stringify([changes, settings.map(String).toSorted(), process.version]));
+  // A run that saves the durations changes that file itself.
+  const changes = git('diff', 'HEAD', '--binary', '--', '.', ...(SAVES_DURATIONS ? [':!test/support/durations.json'] : []));
+  const variables = Object.keys(process.env).filter((name) => name.startsWith('ZABLAB_'));
+  const settings = variables.toSorted().map((name) => (SETTINGS.includes(name) ? [name, process.env[name]] : name));
+
+  const hash = createHash('sha1').update(JSON.stringify([changes, settings, process.version]));
   for (const path of listUntracked()) {
     if (statSync(path, { throwIfNoEntry: false })?.isFile() === true) hash.update(path).update(readFileSync(path));
   }
@@ -28,5 +31,10 @@ export function findProgressFile(): string | null {
 }
 
 export function readPassed(file: string | null): ReadonlySet<string> {
-  return new Set(file !== null && existsSync(file) ? readFileSync(file, 'utf8').split('\n') : []);
+  const lines = file !== null && existsSync(file) ? readFileSync(file, 'utf8').split('\n') : [];
+  return new Set(lines.filter((line) => line !== ''));
+}
+
+export function writePassed(file: string, passed: ReadonlySet<string>): void {
+  writeFileSync(file, [...passed].map((path) => `${path}\n`).join(''));
 }

@@ -61,8 +61,25 @@ test('test:all repeats only what has not passed, until something changes', longB
   expect(run('all')).toMatchObject({ status: 0, ran: [] });
 
   write('new-source.ts');
-  expect(run('all')).toMatchObject({ status: 0, ran: ['long+', 'quick+'] });
+  expect(run('all')).toEqual({ status: 0, ran: ['long+', 'quick+'], last: expect.stringContaining('with your uncommitted changes') });
 });
+
+test(
+  'test:all counts neither a file that lacked a tool, nor a part during which the project changed',
+  longBecause('it starts Vitest three times'),
+  () => {
+    const { cwd, write, run } = makeRepository();
+    write('test/long.slow.test.ts', `${testText('long')}\ntest.skip('not run: java (install a JDK)', () => {});`);
+    write('test/quick.test.ts', `${testText('quick')}\nif (existsSync('edits.log')) appendFileSync('edited.ts', '');`);
+
+    write('edits.log');
+    expect(run('all')).toMatchObject({ status: 1, last: expect.stringContaining("results don't count") });
+
+    for (const file of ['edits.log', 'edited.ts']) rmSync(join(cwd, file));
+    expect(run('all')).toEqual({ status: 0, ran: ['long+', 'quick+'], last: expect.stringContaining('1 of 2 files have passed') });
+    expect(run('all').ran).toEqual(['long+']);
+  },
+);
 
 test(
   'test:related runs a long file only if a change concerns it, and says what it left out',

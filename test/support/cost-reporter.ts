@@ -6,7 +6,7 @@ import { describeCosts, recordCosts, type MeasuredFile } from './costs.ts';
 import { MEASURES_CHILDREN } from './cpu-time.ts';
 import { readDurations, SAVES_DURATIONS, writeDurations } from './durations.ts';
 import { IS_FULL_RUN } from './sample.ts';
-import { notRun } from './suites.ts';
+import { isSkippedExtra } from './suites.ts';
 
 export class CostReporter implements Reporter {
   onTestRunEnd(modules: readonly TestModule[]): void {
@@ -18,10 +18,10 @@ export class CostReporter implements Reporter {
   }
 }
 
-/** Whether every test of the file passed, apart from suites that need a missing tool. A filter such as `-t` skips the others. */
+/** Whether every test of the file passed, apart from the suites that even CI skips. A missing tool or a filter such as `-t` leaves out others. */
 export function ranWhole(module: TestModule): boolean {
   const tests = [...module.children.allTests()];
-  return module.ok() && tests.every((test) => test.result().state === 'passed' || test.fullName.includes(notRun));
+  return module.ok() && tests.every((test) => test.result().state === 'passed' || isSkippedExtra(test.fullName));
 }
 
 function measurementOf(module: TestModule): MeasuredFile {

@@ -40,7 +40,7 @@ test('the quick tier shows a failure with its logs, what was skipped, and nothin
 });
 
 test('the long tiers name each file as it ends, and a file that has no recorded cost', () => {
-  const output = outputOf('slow,browser,real', { 'good.test.js': PASSING, 'new.test.js': PASSING });
+  const output = outputOf('slow,browser,real', { 'good.test.js': PASSING, 'new.test.js': "test('adds', () => {});" });
   expect(output).toContain('✓ test/good.test.js');
   expect(output.match(/.* has no recorded cost/g)).toEqual(['  test/new.test.js has no recorded cost']);
 });

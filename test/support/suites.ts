@@ -31,6 +31,11 @@ export function suite<T>(name: string, tool: Tool<T>, body: (found: T) => void):
 /** Suites that are too expensive for most machines, or not permitted there. ZABLAB_REQUIRE must name them; `all` does not include them. */
 const EXTRA: readonly string[] = ['labs in Java', 'labs in Go', 'labs in bubblewrap', 'other releases', 'pytest 9', 'real timings', 'wine'];
 
+/** Whether this is the name of a test that was skipped for a tool that even CI lacks. */
+export function isSkippedExtra(fullName: string): boolean {
+  return EXTRA.some((name) => fullName.includes(`${notRun}: ${name} (`));
+}
+
 export function isRequired(name: string, required = process.env['ZABLAB_REQUIRE'] ?? ''): boolean {
   const names = required.split(',').map((text) => text.trim());
   return (names.includes('all') && !EXTRA.includes(name)) || names.includes(name);
