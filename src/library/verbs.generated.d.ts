@@ -346,7 +346,7 @@ export interface Verbs {
   readonly check: Condition | ReadonlyArray<Condition>;
   /** Gives servers or clients the name in `as`, so that later lines can refer to them even after their roles change. In YAML: `pick: leader` */
   readonly pick: Target | ReadonlyArray<Target>;
-  /** Tells a client to move to another server with its session. The script doesn't wait, so add `until: alice is connected to s2`. In YAML: `move: { client: alice, to: s1 }` */
+  /** Tells a client to move to another server with its session. The script doesn't wait, so follow it with `until: CLIENT is connected to SERVER`. In YAML: `move: { client: alice, to: s1 }` */
   readonly move: {
     readonly client: string | ReadonlyArray<string>;
     readonly to: Target | ReadonlyArray<Target>;

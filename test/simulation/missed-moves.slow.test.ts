@@ -47,6 +47,11 @@ test.for([
   expect(play(`${setup}, ${before}, ${MOVE}, ${after}`)).toEqual({ server: 's1', warnings: [], isMet: true });
 });
 
+test.for(['kill: s1', 'partition: [[s1]]', LAG])('after "%s", the last advised line accepts the other server', (setup) => {
+  const intended = advisedLines(play(`${setup}, ${MOVE}, wait: 8s`).warnings[0]!).at(-1);
+  expect(play(`${setup}, ${MOVE}, ${intended}`)).toMatchObject({ warnings: [], isMet: true });
+});
+
 test.for(['partition: [[s1, alice]]', 'kill: s1', 'pause: s1', 'kill: alice'])(
   '"%s" interrupts a move, unless the script waits',
   (fault) => {

@@ -1,7 +1,7 @@
 /** `zablab hunt --resume`: restores a hunt from its hunt.json. */
 import { PROPERTY_IDS } from '../../properties/catalog.ts';
 import { addTotals, makeHuntTotals, type HuntTotals } from '../../search/hunt/campaign.ts';
-import { SEEDS_PER_CHUNK, excludeFoundBug, type HuntCounterexample, type Hunt } from '../../search/hunt/hunt-state.ts';
+import { SEEDS_PER_CHUNK, excludeFoundBug, isSeedCounted, type HuntCounterexample, type Hunt } from '../../search/hunt/hunt-state.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { SeedChunkJson, CounterexampleJson, HuntJson } from './json.ts';
 import { describeHuntSettings, haveSameSettings } from './merge.ts';
@@ -24,7 +24,10 @@ export function resumeHunt(hunt: Hunt, requested: HuntJson, earlier: HuntJson): 
   hunt.wallMs = earlier.wallMs;
   hunt.aborted = earlier.aborted;
   for (const each of earlier.found.flatMap((saved) => restoreCounterexample({ build: earlier.version, ...saved }))) {
-    (each.isAheadOfTurn === true ? hunt.ahead : hunt.found).push(each);
+    // A merge may have brought in the chunk that it waited for, whose seeds won't run again.
+    const isWaiting = each.isAheadOfTurn === true && !isSeedCounted(hunt, each.seed);
+    if (isWaiting) hunt.ahead.push(each);
+    else hunt.found.push({ ...each, isAheadOfTurn: undefined });
   }
   for (const { mutations } of hunt.found) excludeFoundBug(hunt, mutations);
   scheduleRemainingSeeds(hunt, earlier.chunks);

@@ -191,12 +191,15 @@ function keepAheadOfTurn(hunt: Hunt, { find, totals }: ChunkReport, wallMs: numb
 }
 
 /** Returns one counterexample for each bug that still waits for lower seeds. A hunt that stops now would otherwise lose them. */
-export function listAheadOfTurn({ ahead, found, chunks, isOver }: Hunt): HuntCounterexample[] {
-  if (isOver) return [];
+export function listAheadOfTurn(hunt: Hunt): HuntCounterexample[] {
+  if (hunt.isOver) return [];
 
-  const isCounted = (seed: number): boolean => chunks.some(({ first, last }) => first <= seed && seed <= last);
-  const waiting = ahead.filter((each) => !isCounted(each.seed) && !isKnownBug(found, each));
+  const waiting = hunt.ahead.filter((each) => !isSeedCounted(hunt, each.seed) && !isKnownBug(hunt.found, each));
   return waiting.filter((each, i) => !isKnownBug(waiting.slice(0, i), each));
+}
+
+export function isSeedCounted({ chunks }: Hunt, seed: number): boolean {
+  return chunks.some(({ first, last }) => first <= seed && seed <= last);
 }
 
 /** Records that a chunk failed to run. */

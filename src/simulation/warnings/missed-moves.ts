@@ -76,12 +76,17 @@ export function interruptedMoveWarning({ line, fault }: PendingMove): RunWarning
 }
 
 function strayMoveWarning({ line, wasServerBehind }: PendingMove): RunWarning {
-  const { to } = line.value;
-  const problem = wasServerBehind ? `, because ${to} was behind the client` : '';
+  const { client, to } = line.value;
+  const problem = wasServerBehind ? `${to} was behind the client` : `${to} couldn't be reached or wasn't accepting clients`;
   const ready = wasServerBehind ? `same tree on ${to === 'leader' ? 'all' : `leader, ${to}`}` : `${to} serving`;
 
-  const text = `"${line.text}" ended on another server${problem}. Add "until: ${ready}" before the move, and ${arrivalLine(line)} after it`;
-  return { kind: 'too-early', text, place: line.place };
+  const advice = `Add "until: ${ready}" before the move, and ${arrivalLine(line)} after it`;
+  const alternative = `If that's intended, add "until: ${client} is connected to all except ${to}" instead`;
+  return {
+    kind: 'too-early',
+    text: `"${line.text}" ended on another server, because ${problem}. ${advice}. ${alternative}`,
+    place: line.place,
+  };
 }
 
 function arrivalLine({ value: { client, to } }: MoveLine): string {

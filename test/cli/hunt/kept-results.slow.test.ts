@@ -73,3 +73,10 @@ test.for([
     expect(listFound((await huntUntil(how, saves[0])).at(-1)!)).toBe(seed);
   },
 );
+
+test('a resumed hunt keeps such a counterexample if a merge has added its seed', async () => {
+  const [interrupted] = await huntUntil('is interrupted');
+  const { chunks } = (await huntUntil('finds nothing')).at(-1)!;
+
+  expect(listFound((await huntUntil('finds nothing', { ...interrupted!, chunks })).at(-1)!)).toBe('20');
+});
