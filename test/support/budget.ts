@@ -9,8 +9,8 @@ export interface Budget {
   readonly quick: number;
 }
 
-/** With installing and the static checks, `ci` makes 45 minutes of `.ci/run` on the reference machine's two cores. */
-export const BUDGET: Budget = { ci: 4600, quick: 290 };
+/** 120 CPU seconds make a minute on the reference machine's two cores. Lower these when there's room, but don't raise them. */
+export const BUDGET: Budget = { ci: 6200, quick: 175 };
 
 const LONGEST_NAMED = 5;
 

@@ -18,7 +18,7 @@ export interface MeasuredFile {
 }
 
 /** What `calibrationSeconds` takes on the reference machine. */
-export const REFERENCE_CALIBRATION_SECONDS = 0.04;
+export const REFERENCE_CALIBRATION_SECONDS = 0.035;
 
 /** A shorter run spends too much of its time on loading and compiling to be compared with the record. */
 const COMPARED_FILES_MIN = 50;
