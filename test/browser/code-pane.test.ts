@@ -97,23 +97,23 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.violation-steps', { hasText: /second'? is not defined/ }).waitFor();
   });
 
-  inFullRun(() => {
-    test('the bar says since when an application has been broken', async () => {
-      const page = await bench.open('#s=apps/lock&seed=1&e=900', { ...LAPTOP, colorScheme: 'dark' });
-      await openPanel(page, 'Code');
-      await page.locator('.try-bar .ui-switch').click();
-      await status(page, 'Replayed');
-      await button(page, 'Lose the reply to a create').click();
-      await runCommand(page, '30s');
-      await page.getByRole('button', { name: /^Broken since/ }).click();
-      await page.getByRole('dialog').getByText('No process has completed any turns').waitFor();
-      await page.keyboard.press('Escape');
-      await saveScreenshot(page, 'application-broken');
-      await page.setViewportSize({ width: 390, height: 664 });
-      await page.getByRole('button', { name: /^Broken since/ }).click();
-      await saveScreenshot(page, 'application-broken-phone');
-    });
+  test('the bar says since when an application has been broken', async () => {
+    const page = await bench.open('#s=apps/lock&seed=1&e=900', { ...LAPTOP, colorScheme: 'dark' });
+    await openPanel(page, 'Code');
+    await page.locator('.try-bar .ui-switch').click();
+    await status(page, 'Replayed');
+    await button(page, 'Lose the reply to a create').click();
+    await runCommand(page, '30s');
+    await page.getByRole('button', { name: /^Broken since/ }).click();
+    await page.getByRole('dialog').getByText('No process has completed any turns').waitFor();
+    await page.keyboard.press('Escape');
+    await saveScreenshot(page, 'application-broken');
+    await page.setViewportSize({ width: 390, height: 664 });
+    await page.getByRole('button', { name: /^Broken since/ }).click();
+    await saveScreenshot(page, 'application-broken-phone');
+  });
 
+  inFullRun(() => {
     test("the manual's application opens with its program", async () => {
       const page = await bench.openWindow('#docs=applications', LAPTOP);
       await button(page, 'Open in workbench').click();

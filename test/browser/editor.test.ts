@@ -188,6 +188,18 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
+  test('undo restores an unrun draft after another scenario is opened', async () => {
+    const page = await openAt(100);
+    await openScript(page);
+    await rewrite(page, 'name: precious\n');
+    await dropText(page, 'name: Leader crash\n');
+    await page.getByText('name: Leader crash').waitFor();
+    await editor(page).press('Control+z');
+    await page.getByText('name: precious').waitFor();
+    await page.getByRole('button', { name: EDITOR_TEXT.revert }).click();
+    await page.getByText('name: Leader crash').waitFor();
+  });
+
   inFullRun(() => {
     test('a local file can be opened', async () => {
       const page = await openAt(100);
@@ -217,18 +229,6 @@ suite('browser', findChromium(), (chromium) => {
       await page.keyboard.press('Alt+Enter');
       await page.getByRole('checkbox', { name: 'kill: leader', checked: false }).waitFor();
       expect(problems).toEqual([]);
-    });
-
-    test('undo restores an unrun draft after another scenario is opened', async () => {
-      const page = await openAt(100);
-      await openScript(page);
-      await rewrite(page, 'name: precious\n');
-      await dropText(page, 'name: Leader crash\n');
-      await page.getByText('name: Leader crash').waitFor();
-      await editor(page).press('Control+z');
-      await page.getByText('name: precious').waitFor();
-      await page.getByRole('button', { name: EDITOR_TEXT.revert }).click();
-      await page.getByText('name: Leader crash').waitFor();
     });
 
     test('a click can be undone like any other edit', async () => {

@@ -196,6 +196,7 @@ suite('browser', findChromium(), (chromium) => {
     const page = await openWith('localStorage', { ...JSON.parse(kept('saved-work.json')), 'zablab-work-bad': '{"text":"name: Ha' }, STEPS);
     await page.getByText('An entry of your saved work is damaged').waitFor();
     await page.locator('.run-title').click();
+    await page.getByRole('menuitem', { name: /^Damaged entry/ }).waitFor();
     await saveScreenshot(page, 'own-work');
     expect(await accessibilityViolations(page)).toEqual([]);
     const download = page.waitForEvent('download');

@@ -45,25 +45,23 @@ suite('browser', findChromium(), (chromium) => {
     return page;
   }
 
-  inFullRun(() => {
-    test("a record's states look different under forced colors", async () => {
-      const page = await openPartitioned();
-      await page.emulateMedia({ forcedColors: 'active' });
-      const looksOf = (selector: string): Promise<string[]> =>
-        page.locator(selector).evaluateAll((all) =>
-          all.map((each) => {
-            const { borderStyle, borderBottomWidth, fontWeight, backgroundImage } = getComputedStyle(each);
-            return [borderStyle, borderBottomWidth, fontWeight, backgroundImage].join();
-          }),
-        );
+  test("a record's states look different under forced colors", async () => {
+    const page = await openPartitioned();
+    await page.emulateMedia({ forcedColors: 'active' });
+    const looksOf = (selector: string): Promise<string[]> =>
+      page.locator(selector).evaluateAll((all) =>
+        all.map((each) => {
+          const { borderStyle, borderBottomWidth, fontWeight, backgroundImage } = getComputedStyle(each);
+          return [borderStyle, borderBottomWidth, fontWeight, backgroundImage].join();
+        }),
+      );
 
-      // The key has logged, fsynced, applied, on all, and diverged.
-      await page.locator('[data-sample=diverged]').waitFor();
-      const key = await looksOf('.log-legend .record');
-      expect(new Set(key).size).toBe(5);
-      expect(key).toEqual(expect.arrayContaining(await looksOf('.log-record[data-storage=fsynced]')));
-      for (const hatched of ['.log-record[data-diverged]', '.log-barrier']) expect((await looksOf(hatched))[0]).toContain('gradient');
-    });
+    // The key has logged, fsynced, applied, on all, and diverged.
+    await page.locator('[data-sample=diverged]').waitFor();
+    const key = await looksOf('.log-legend .record');
+    expect(new Set(key).size).toBe(5);
+    expect(key).toEqual(expect.arrayContaining(await looksOf('.log-record[data-storage=fsynced]')));
+    for (const hatched of ['.log-record[data-diverged]', '.log-barrier']) expect((await looksOf(hatched))[0]).toContain('gradient');
   });
 
   test('only the newest record slides in, and none does with reduced motion', async () => {

@@ -67,20 +67,20 @@ suite('browser', findChromium(), (chromium) => {
     expect(await listCut(page, '.subject-request b')).toEqual([]);
   });
 
+  test('the quorum note is whole or absent, however little room the chips leave', async () => {
+    const page = await openLive();
+    await actAt(page, 3, 'kill: s1');
+    await server(page, 's1', 'Down').waitFor();
+
+    const seen = new Set<string>();
+    for (let width = 640; width >= 340; width -= 30) {
+      await page.locator('.ensemble-foot').evaluate((foot, pixels) => (foot.style.width = `${pixels}px`), width);
+      seen.add(await page.locator('.ensemble-quorum').evaluate(measureShownText));
+    }
+    expect([...seen]).toEqual(['whole', 'absent']);
+  });
+
   inFullRun(() => {
-    test('the quorum note is whole or absent, however little room the chips leave', async () => {
-      const page = await openLive();
-      await actAt(page, 3, 'kill: s1');
-      await server(page, 's1', 'Down').waitFor();
-
-      const seen = new Set<string>();
-      for (let width = 640; width >= 340; width -= 30) {
-        await page.locator('.ensemble-foot').evaluate((foot, pixels) => (foot.style.width = `${pixels}px`), width);
-        seen.add(await page.locator('.ensemble-quorum').evaluate(measureShownText));
-      }
-      expect([...seen]).toEqual(['whole', 'absent']);
-    });
-
     test('spare clients are listed once they start', async () => {
       const page = await openLive();
       await openPanel(page, 'Inspect');

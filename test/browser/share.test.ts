@@ -286,52 +286,52 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('which doesn’t exist').waitFor();
   });
 
+  test("the browser's Back button returns to the previous scenario at the event where it was left", async () => {
+    const page = await openAt(650, 'failures/leader-crash');
+    await page.waitForFunction(() => location.hash.includes('&e=650&'));
+    const entries = (): Promise<number> => page.evaluate(() => history.length);
+    const before = await entries();
+    await page.locator('.page').press('ArrowRight');
+    await atEvent(page, 651);
+    await chooseScenario(page, 'first-steps');
+    await page.waitForFunction(() => location.hash.includes('s=basics/first-steps'));
+    await dropText(page, 'name: Mine\nensemble:\n  servers: 5\n');
+    await page.waitForFunction(() => location.hash.includes('s=~'));
+    expect(await entries()).toBe(before + 2);
+    await page.goBack();
+    await titled(page, 'First steps').waitFor();
+    await page.goBack();
+    await atEvent(page, 651);
+    await titled(page, 'Leader crash').waitFor();
+    await page.goForward();
+    await titled(page, 'First steps').waitFor();
+    expect(problems).toEqual([]);
+  });
+
+  test('over plain HTTP, where there is no clipboard, the link is selected for manual copying', async () => {
+    const context = await bench.browser.newContext();
+    const elsewhere = 'http://classroom.example/';
+    await context.route(`${elsewhere}**`, async (route) => {
+      const response = await context.request.get(route.request().url().replace(elsewhere, bench.address));
+      await route.fulfill({ response });
+    });
+    const page = await context.newPage();
+    await page.goto(`${elsewhere}#s=basics/first-steps&seed=1&e=300`);
+    await atEvent(page, 300);
+    expect(await page.evaluate(() => isSecureContext)).toBe(false);
+    const selected = (): Promise<string> => page.evaluate(() => String(getSelection()));
+    await page.locator('.page').press('g');
+    await expect.poll(selected).toMatch(/^http:.*&e=300&/);
+    await page.getByText(SHARE_TEXT.more).click();
+    await page.getByRole('button', { name: `Copy: ${SHARE_TEXT.terminal}` }).click();
+    await page
+      .getByRole('button', { name: `Copy: ${SHARE_TEXT.terminal}` })
+      .getByText('Press Ctrl+C')
+      .waitFor();
+    expect(await selected()).toMatch(/^npx zablab run/);
+  });
+
   inFullRun(() => {
-    test("the browser's Back button returns to the previous scenario at the event where it was left", async () => {
-      const page = await openAt(650, 'failures/leader-crash');
-      await page.waitForFunction(() => location.hash.includes('&e=650&'));
-      const entries = (): Promise<number> => page.evaluate(() => history.length);
-      const before = await entries();
-      await page.locator('.page').press('ArrowRight');
-      await atEvent(page, 651);
-      await chooseScenario(page, 'first-steps');
-      await page.waitForFunction(() => location.hash.includes('s=basics/first-steps'));
-      await dropText(page, 'name: Mine\nensemble:\n  servers: 5\n');
-      await page.waitForFunction(() => location.hash.includes('s=~'));
-      expect(await entries()).toBe(before + 2);
-      await page.goBack();
-      await titled(page, 'First steps').waitFor();
-      await page.goBack();
-      await atEvent(page, 651);
-      await titled(page, 'Leader crash').waitFor();
-      await page.goForward();
-      await titled(page, 'First steps').waitFor();
-      expect(problems).toEqual([]);
-    });
-
-    test('over plain HTTP, where there is no clipboard, the link is selected for manual copying', async () => {
-      const context = await bench.browser.newContext();
-      const elsewhere = 'http://classroom.example/';
-      await context.route(`${elsewhere}**`, async (route) => {
-        const response = await context.request.get(route.request().url().replace(elsewhere, bench.address));
-        await route.fulfill({ response });
-      });
-      const page = await context.newPage();
-      await page.goto(`${elsewhere}#s=basics/first-steps&seed=1&e=300`);
-      await atEvent(page, 300);
-      expect(await page.evaluate(() => isSecureContext)).toBe(false);
-      const selected = (): Promise<string> => page.evaluate(() => String(getSelection()));
-      await page.locator('.page').press('g');
-      await expect.poll(selected).toMatch(/^http:.*&e=300&/);
-      await page.getByText(SHARE_TEXT.more).click();
-      await page.getByRole('button', { name: `Copy: ${SHARE_TEXT.terminal}` }).click();
-      await page
-        .getByRole('button', { name: `Copy: ${SHARE_TEXT.terminal}` })
-        .getByText('Press Ctrl+C')
-        .waitFor();
-      expect(await selected()).toMatch(/^npx zablab run/);
-    });
-
     test('a link from another version says so and shows where its run diverges', async () => {
       const page = await openAt(320);
       const marks = ['0000'];

@@ -31,6 +31,17 @@ async function advance(page: Page, times: number, key = 'n'): Promise<void> {
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt, problems } = workbench(chromium);
 
+  test('a write that a fault caught stays above the card', async () => {
+    const page = await open('#s=basics/one-write', LAPTOP);
+    await page.locator('.story-hint').waitFor();
+    await advance(page, 2);
+    await page.getByRole('button', { name: 'Kill the leader' }).click();
+    await page.getByText('You killed s3').first().waitFor();
+    await runCommand(page, '10s');
+    await region(page, 'Result').waitFor();
+    await storyRows(page).getByText('It survived, because s2 had 1.3').waitFor();
+  });
+
   inFullRun(() => {
     test('a demonstration opens paused, and the caption, the list, and the picture follow Next', async () => {
       const page = await open('#s=basics/live-ensemble', LAPTOP);
@@ -72,17 +83,6 @@ suite('browser', findChromium(), (chromium) => {
       await page.getByRole('tab', { name: 'Messages' }).click();
       await expect.poll(async () => (await page.locator('.sequence-rows').boundingBox())?.height).toBeGreaterThan(250);
       expect(problems).toEqual([]);
-    });
-
-    test('a write that a fault caught stays above the card', async () => {
-      const page = await open('#s=basics/one-write', LAPTOP);
-      await page.locator('.story-hint').waitFor();
-      await advance(page, 2);
-      await page.getByRole('button', { name: 'Kill the leader' }).click();
-      await page.getByText('You killed s3').first().waitFor();
-      await runCommand(page, '10s');
-      await region(page, 'Result').waitFor();
-      await storyRows(page).getByText('It survived, because s2 had 1.3').waitFor();
     });
   });
 

@@ -23,7 +23,7 @@ const runs: readonly (readonly string[])[] = [
   ['test_sasl.py'],
 ];
 
-/** The modules that CI runs. The others mostly test kazoo's recipes and handlers, which send the same requests. */
+/** The modules that CI runs, which send every kind of request. The full run adds kazoo's recipes, handlers, connections, and SASL. */
 const SAMPLE = ['test_client.py', 'test_watchers.py'];
 
 /** Tests that need the environment of kazoo's developers. They are skipped on every machine. */
