@@ -65,27 +65,29 @@ suite('browser', findChromium(), (chromium) => {
     });
   });
 
-  test('a translated run steps through every pane and its slides, and keeps its names', INTERACTS, async () => {
-    const page = await open('#s=basics/one-write', { reducedMotion: 'reduce' });
-    await server(page, 's1').waitFor();
-    await startTranslator(page);
-    await stepForward(page, 3);
-    const texts = await translatedTexts(page);
-    expect(texts).toContain('Leader');
-    expect(texts.filter((text) => /^(alice|s1|\/\w+)$/.test(text))).toEqual([]);
+  inFullRun(() => {
+    test('a translated run steps through every pane and its slides, and keeps its names', INTERACTS, async () => {
+      const page = await open('#s=basics/one-write', { reducedMotion: 'reduce' });
+      await server(page, 's1').waitFor();
+      await startTranslator(page);
+      await stepForward(page, 3);
+      const texts = await translatedTexts(page);
+      expect(texts).toContain('Leader');
+      expect(texts.filter((text) => /^(alice|s1|\/\w+)$/.test(text))).toEqual([]);
 
-    await showEvents(page);
-    for (const name of ['Logs', 'Znodes', 'Messages']) await openPanel(page, name);
-    await showElection(page);
-    await showLanes(page);
+      await showEvents(page);
+      for (const name of ['Logs', 'Znodes', 'Messages']) await openPanel(page, name);
+      await showElection(page);
+      await showLanes(page);
 
-    const heard = await recordAnnouncements(page);
-    await page.keyboard.press('f');
-    const slide = page.locator('.present-words h1');
-    await slide.waitFor();
-    await stepForward(page, 1);
-    await expect.poll(async () => (await heard(/./)).at(-1) === (await slide.textContent())).toBe(true);
-    expect(problems).toEqual([]);
+      const heard = await recordAnnouncements(page);
+      await page.keyboard.press('f');
+      const slide = page.locator('.present-words h1');
+      await slide.waitFor();
+      await stepForward(page, 1);
+      await expect.poll(async () => (await heard(/./)).at(-1) === (await slide.textContent())).toBe(true);
+      expect(problems).toEqual([]);
+    });
   });
 
   inFullRun(() => {

@@ -162,25 +162,29 @@ suite('browser', findChromium(), (chromium) => {
     });
   });
 
-  test('under heavy traffic, the scoreboard, the znodes, and the logs show the same instant', SCANS, async () => {
-    const page = await open(LIVE, WIDE);
-    await button(page, /^Traffic/).click();
-    await page.getByRole('radio', { name: '10', exact: true }).click();
-    expect(await accessibilityViolations(page, '.ui-pop')).toEqual([]);
-    await page.keyboard.press('Escape');
-    await region(page, 'Znodes').getByRole('tree').waitFor();
-    const frames = await page.evaluate(async () => {
-      const seen = new Map<string, number[]>();
-      const textOf = (selector: string): string => document.querySelector(selector)?.textContent ?? '';
-      while (seen.size < 12) {
-        await new Promise((resolve) => requestAnimationFrame(resolve));
-        const values = [...textOf('[data-pane=znodes] [role=tree]').matchAll(/(?:alice|bob)\D*?(\d+)/g)].map(([, value]) => Number(value));
-        seen.set(`${textOf('[data-score=confirmed] b')} ${values.join()}`, [Number(textOf('[data-score=confirmed] b')), ...values]);
-      }
-      return [...seen.values()];
+  inFullRun(() => {
+    test('under heavy traffic, the scoreboard, the znodes, and the logs show the same instant', SCANS, async () => {
+      const page = await open(LIVE, WIDE);
+      await button(page, /^Traffic/).click();
+      await page.getByRole('radio', { name: '10', exact: true }).click();
+      expect(await accessibilityViolations(page, '.ui-pop')).toEqual([]);
+      await page.keyboard.press('Escape');
+      await region(page, 'Znodes').getByRole('tree').waitFor();
+      const frames = await page.evaluate(async () => {
+        const seen = new Map<string, number[]>();
+        const textOf = (selector: string): string => document.querySelector(selector)?.textContent ?? '';
+        while (seen.size < 12) {
+          await new Promise((resolve) => requestAnimationFrame(resolve));
+          const values = [...textOf('[data-pane=znodes] [role=tree]').matchAll(/(?:alice|bob)\D*?(\d+)/g)].map(([, value]) =>
+            Number(value),
+          );
+          seen.set(`${textOf('[data-score=confirmed] b')} ${values.join()}`, [Number(textOf('[data-score=confirmed] b')), ...values]);
+        }
+        return [...seen.values()];
+      });
+      // Each write adds one to a value, after two creates. A write may be applied a moment before its reply arrives.
+      expect(frames.filter(([confirmed = 0, alice = NaN, bob = NaN]) => !(Math.abs(alice + bob + 2 - confirmed) <= 1))).toEqual([]);
     });
-    // Each write adds one to a value, after two creates. A write may be applied a moment before its reply arrives.
-    expect(frames.filter(([confirmed = 0, alice = NaN, bob = NaN]) => !(Math.abs(alice + bob + 2 - confirmed) <= 1))).toEqual([]);
   });
 
   inFullRun(() => {

@@ -77,43 +77,45 @@ suite('browser', findChromium(), (chromium) => {
     await sign.waitFor({ state: 'detached' });
   });
 
-  test('a large ensemble is drawn while it starts, and can be paused, undone, and redone', INTERACTS, async () => {
-    const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
-    // The worker gets its second request to catch up only at `release`.
-    await page.evaluate(() => {
-      const send = Reflect.get(Worker.prototype, 'postMessage') as (this: Worker, message: unknown) => void;
-      let allowed = 1;
-      Worker.prototype.postMessage = function (message: { to?: object }): void {
-        if (message.to === undefined || !('catchUp' in message.to) || allowed-- > 0) return send.call(this, message);
-        const release = (): void => {
-          Worker.prototype.postMessage = send;
-          send.call(this, message);
+  inFullRun(() => {
+    test('a large ensemble is drawn while it starts, and can be paused, undone, and redone', INTERACTS, async () => {
+      const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
+      // The worker gets its second request to catch up only at `release`.
+      await page.evaluate(() => {
+        const send = Reflect.get(Worker.prototype, 'postMessage') as (this: Worker, message: unknown) => void;
+        let allowed = 1;
+        Worker.prototype.postMessage = function (message: { to?: object }): void {
+          if (message.to === undefined || !('catchUp' in message.to) || allowed-- > 0) return send.call(this, message);
+          const release = (): void => {
+            Worker.prototype.postMessage = send;
+            send.call(this, message);
+          };
+          document.body.dataset['held'] = '';
+          addEventListener('release', release, { once: true });
         };
-        document.body.dataset['held'] = '';
-        addEventListener('release', release, { once: true });
-      };
+      });
+      await page.getByRole('button', { name: '3 servers' }).click();
+      await page.getByRole('radio', { name: '31', exact: true }).click();
+      await page.locator('body[data-held]').waitFor();
+      await page.getByRole('dialog').waitFor({ state: 'detached' });
+      await page.locator('.grouped-headway', { hasText: /^s31 has \d+ of 31 votes/ }).waitFor();
+      await page.getByRole('progressbar', { name: 'Starting the ensemble' }).waitFor();
+      await page.getByText('Click a server to break it.').waitFor();
+      await page.getByRole('button', { name: 'Pause', exact: true }).click();
+      await page.evaluate(() => dispatchEvent(new Event('release')));
+      await atEvent(page, 10_000);
+      await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
+      await page.keyboard.press('Control+z');
+      await atEvent(page, 1500);
+      await page.keyboard.press('Control+Shift+z');
+      await atEvent(page, 10_000);
+      await page.getByRole('progressbar').waitFor({ state: 'detached' });
+      // Each of these steps is several requests away.
+      for (const step of [/switches its vote to s31/, /s31 wins the election with a quorum/]) {
+        await page.keyboard.press('n');
+        await page.getByText(step).first().waitFor();
+      }
     });
-    await page.getByRole('button', { name: '3 servers' }).click();
-    await page.getByRole('radio', { name: '31', exact: true }).click();
-    await page.locator('body[data-held]').waitFor();
-    await page.getByRole('dialog').waitFor({ state: 'detached' });
-    await page.locator('.grouped-headway', { hasText: /^s31 has \d+ of 31 votes/ }).waitFor();
-    await page.getByRole('progressbar', { name: 'Starting the ensemble' }).waitFor();
-    await page.getByText('Click a server to break it.').waitFor();
-    await page.getByRole('button', { name: 'Pause', exact: true }).click();
-    await page.evaluate(() => dispatchEvent(new Event('release')));
-    await atEvent(page, 10_000);
-    await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
-    await page.keyboard.press('Control+z');
-    await atEvent(page, 1500);
-    await page.keyboard.press('Control+Shift+z');
-    await atEvent(page, 10_000);
-    await page.getByRole('progressbar').waitFor({ state: 'detached' });
-    // Each of these steps is several requests away.
-    for (const step of [/switches its vote to s31/, /s31 wins the election with a quorum/]) {
-      await page.keyboard.press('n');
-      await page.getByText(step).first().waitFor();
-    }
   });
 
   inFullRun(() => {

@@ -10,6 +10,8 @@ import { beforeAll, expect, test } from 'vitest';
 import { solutionOf } from '../lab/solutions.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
+import { sampleWhere } from '../support/sample.ts';
+import { longBecause } from '../support/long-test.ts';
 
 const LAUNCHER = 'src/cli/zablab.mjs';
 const folder = newFolder();
@@ -55,8 +57,21 @@ function survivors(temporary: string): string[] {
     .slice(0, -1);
 }
 
-test.concurrent.for(Object.entries(LONG).map(([name, argv], i) => [name, i % 2 === 0 ? 'SIGINT' : 'SIGTERM', argv] as const))(
+/** One command for each way of working: in this thread, on threads, with sockets, in users' code, and with child processes. */
+const SAMPLE = [
+  'run',
+  'run from stdin',
+  'hunt',
+  'serve',
+  'a bug file that never loads',
+  'an experiment with an endless rule',
+  'lab grade of a program',
+];
+const SIGNALED = Object.entries(LONG).map(([name, argv], i) => [name, i % 2 === 0 ? 'SIGINT' : 'SIGTERM', argv] as const);
+
+test.concurrent.for(sampleWhere(SIGNALED, ([name]) => SAMPLE.includes(name)))(
   '%s stops on %s and leaves no process or temporary file',
+  longBecause('each command runs for four seconds before the signal'),
   async ([, signal, argv], { expect, onTestFinished }) => {
     const temporary = newFolder();
     const child = spawn(process.execPath, [LAUNCHER, ...argv], {

@@ -19,7 +19,8 @@ import { listHuntPlans } from '../../src/search/strategies/strategy.ts';
 import { openRun, runToEnd, type RunOptions } from '../../src/simulation/run-scenario.ts';
 import { describeNote } from '../../src/text/narration/narrate.ts';
 import { attempt } from '../../src/cli/workers/refine-task.ts';
-import { repeats } from '../support/sample.ts';
+import { inFullRun, repeats } from '../support/sample.ts';
+import { longBecause } from '../support/long-test.ts';
 
 const FORGETS_WATCHES: DecisionEdit = { layer: 'client', set: 'rearmsWatches', to: false };
 const ALWAYS_SNAPSHOTS: DecisionEdit = { layer: 'zab', set: 'needsSnapshotAfter', to: () => true };
@@ -93,13 +94,15 @@ function expectTrueClaims({ repro, difference, firstEvent }: ChangedRun): void {
   expect(isAfterShift).toBe(timesBefore(mine) !== timesBefore(theirs));
 }
 
-test('every affected seed has a run to show, and what the hunt says about it is true', () => {
-  const seeds = Array.from({ length: repeats(30, 3) }, (_, i) => i + 1);
-  const runs = [FORGETS_WATCHES, WRITES_IN_PLACE].flatMap((edit) =>
-    seeds.flatMap((seed) => changedRun({ mutations: [bugOf(edit)] }, [seed, seed]) ?? []),
-  );
-  runs.forEach(expectTrueClaims);
-  expect(new Set(runs.map(({ difference }) => `${difference.kind} ${difference.isAfterShift}`)).size).toBe(3);
+inFullRun(() => {
+  test('every affected seed has a run to show, and what the hunt says about it is true', () => {
+    const seeds = Array.from({ length: repeats(30, 3) }, (_, i) => i + 1);
+    const runs = [FORGETS_WATCHES, WRITES_IN_PLACE].flatMap((edit) =>
+      seeds.flatMap((seed) => changedRun({ mutations: [bugOf(edit)] }, [seed, seed]) ?? []),
+    );
+    runs.forEach(expectTrueClaims);
+    expect(new Set(runs.map(({ difference }) => `${difference.kind} ${difference.isAfterShift}`)).size).toBe(3);
+  });
 });
 
 test('a run in which a client sees something else is preferred to an earlier one', () => {
@@ -141,7 +144,7 @@ test("a sealed bug has no run to show, and stays on in both runs of another chan
   expect(difference).not.toEqual(findRunDifference(observed, observeScenario(scenario, { mutations: [] }), true));
 });
 
-test("a change that alters only a seed's second run is counted and shown", () => {
+test("a change that alters only a seed's second run is counted and shown", longBecause('it hunts with and without the change'), () => {
   const { voteBeats } = BUG_FREE_DECISIONS.zab;
   const withLowId = <T extends { leader: number }>(vote: T): T => ({ ...vote, leader: vote.leader > 99 ? -vote.leader : vote.leader });
   const mutations = [bugOf({ layer: 'zab', set: 'voteBeats', to: (one, other) => voteBeats(withLowId(one), withLowId(other)) })];

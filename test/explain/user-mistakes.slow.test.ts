@@ -25,7 +25,7 @@ import { runProgram } from '../programs/run-program.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
 import { longBecause } from '../support/long-test.ts';
-import { sampleOf, sampleWhere } from '../support/sample.ts';
+import { inFullRun, sampleOf, sampleWhere } from '../support/sample.ts';
 import { APPLICATION_MISTAKES } from './mistakes/applications.ts';
 import { LOCK_MISTAKES } from './mistakes/locks.ts';
 import { QUEUE_MISTAKES } from './mistakes/work-queue.ts';
@@ -146,25 +146,31 @@ const KINDS_OF_FAILURE = [
   ["an application's failed line", () => failQueue('makes its claims persistent')],
 ] as const;
 
-test.for(sampleOf(KINDS_OF_FAILURE, 2))("explain tells the grade's steps for %s", async ([, fail]) => {
-  const { scenario, steps } = fail();
-  const file = join(newFolder(), 'run.yaml');
-  writeFileSync(file, scenario);
-  const { out } = await zablab(['explain', file]);
-  for (const title of titlesOf(steps)) expect(out).toContain(title);
-  expect(out).not.toContain('hits the bug');
-});
-
-test(
-  "the workbench tells the grade's steps, and its picture shows the harmed item in place of the latest one",
-  longBecause('it replays a run of lab 5 without each fault'),
-  () => {
-    const { scenario, steps } = failQueue('names jobs after their orders, and keeps no record');
-    const { explanation, stages } = explainFile(scenario)!;
-    expect(titlesOf(explanation.steps)).toEqual(titlesOf(steps));
-    expect(stages.at(-1)?.application?.znodes.flatMap((row) => (row?.kind === 'deleted' ? row.path : []))).toEqual(['/queue/order-3']);
+test.for(sampleOf(KINDS_OF_FAILURE, 2))(
+  "explain tells the grade's steps for %s",
+  longBecause('it grades an answer, and then explains its failure'),
+  async ([, fail]) => {
+    const { scenario, steps } = fail();
+    const file = join(newFolder(), 'run.yaml');
+    writeFileSync(file, scenario);
+    const { out } = await zablab(['explain', file]);
+    for (const title of titlesOf(steps)) expect(out).toContain(title);
+    expect(out).not.toContain('hits the bug');
   },
 );
+
+inFullRun(() => {
+  test(
+    "the workbench tells the grade's steps, and its picture shows the harmed item in place of the latest one",
+    longBecause('it replays a run of lab 5 without each fault'),
+    () => {
+      const { scenario, steps } = failQueue('names jobs after their orders, and keeps no record');
+      const { explanation, stages } = explainFile(scenario)!;
+      expect(titlesOf(explanation.steps)).toEqual(titlesOf(steps));
+      expect(stages.at(-1)?.application?.znodes.flatMap((row) => (row?.kind === 'deleted' ? row.path : []))).toEqual(['/queue/order-3']);
+    },
+  );
+});
 
 test("the workbench tells the grade's steps for an error in a lock", () => {
   const { scenario, steps } = failLock('drops an error');

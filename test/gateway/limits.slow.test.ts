@@ -14,6 +14,7 @@ import { OPEN_ACL_UNSAFE } from '../../src/zookeeper/server/protocol.ts';
 import { newFolder } from '../support/folder.ts';
 import { longBecause } from '../support/long-test.ts';
 import { tcpClient, type Call } from '../support/tcp-client.ts';
+import { inFullRun } from '../support/sample.ts';
 
 /** Each value differs, because equal ones share their memory when a directory is opened again. */
 const createLarge = (n: number): Call => ({
@@ -68,29 +69,31 @@ test('zablab serve warns and then exits before it runs out of memory', longBecau
   expect(code).toBe(2);
 });
 
-test(
-  'serve --data reopens a directory that it filled up to its limit, and refuses it with less memory',
-  longBecause("it fills a process's heap, and starts two more on its directory"),
-  async () => {
-    const argv = [join('src', 'cli', 'zablab.mjs'), 'serve', '--port', '0', '--control', '0', '--data', newFolder()];
-    const { acknowledged, err } = await outgrow(...argv);
-    expect(err).toMatch(END);
-    const child = spawn(process.execPath, [`--max-old-space-size=${MEMORY_MB}`, ...argv], { stdio: ['ignore', 'pipe', 'ignore'] });
-    onTestFinished(() => void child.kill('SIGKILL'));
-    const client = await tcpClient(await portOf(child));
-    await client.handshake();
-    const listed = JSON.stringify(await client.call({ op: 'getChildren', path: '/', watch: false }));
-    expect(listed.match(/large-/g)?.length).toBeGreaterThanOrEqual(acknowledged);
-    child.kill('SIGKILL');
-    await once(child, 'exit');
-    const smaller = spawnSync(process.execPath, [`--max-old-space-size=${MEMORY_MB / 2}`, ...argv], {
-      encoding: 'utf8',
-      timeout: 60_000,
-    });
-    expect(smaller.stderr).toContain("doesn't fit into this process's 32 MB");
-    expect(smaller.status).toBe(2);
-  },
-);
+inFullRun(() => {
+  test(
+    'serve --data reopens a directory that it filled up to its limit, and refuses it with less memory',
+    longBecause("it fills a process's heap, and starts two more on its directory"),
+    async () => {
+      const argv = [join('src', 'cli', 'zablab.mjs'), 'serve', '--port', '0', '--control', '0', '--data', newFolder()];
+      const { acknowledged, err } = await outgrow(...argv);
+      expect(err).toMatch(END);
+      const child = spawn(process.execPath, [`--max-old-space-size=${MEMORY_MB}`, ...argv], { stdio: ['ignore', 'pipe', 'ignore'] });
+      onTestFinished(() => void child.kill('SIGKILL'));
+      const client = await tcpClient(await portOf(child));
+      await client.handshake();
+      const listed = JSON.stringify(await client.call({ op: 'getChildren', path: '/', watch: false }));
+      expect(listed.match(/large-/g)?.length).toBeGreaterThanOrEqual(acknowledged);
+      child.kill('SIGKILL');
+      await once(child, 'exit');
+      const smaller = spawnSync(process.execPath, [`--max-old-space-size=${MEMORY_MB / 2}`, ...argv], {
+        encoding: 'utf8',
+        timeout: 60_000,
+      });
+      expect(smaller.stderr).toContain("doesn't fit into this process's 32 MB");
+      expect(smaller.status).toBe(2);
+    },
+  );
+});
 
 test(
   'serve --data refuses a directory whose logs fit in memory until the servers replay them',

@@ -6,13 +6,14 @@ import { STEP_ORDER_LAB } from '../../src/lab/order-lab.ts';
 import type { NewLeaderStep } from '../../src/zookeeper/zab/plan-steps.ts';
 import { inFullRun, repeats, sampleOf } from '../support/sample.ts';
 import { gradeOf, solutionOf } from './solutions.ts';
+import { longBecause } from '../support/long-test.ts';
 
 const RUNS = repeats(24, 6);
 const RIGHT = ['snapshot', 'append-synced', 'fsync', 'write-current-epoch', 'ack'] as const;
 const planText = (steps: readonly string[]): string => `[${steps.map((step) => `'${step}'`).join(', ')}]`;
 const withPlan = (steps: readonly string[]): string => solutionOf('order', [[planText(RIGHT), planText(steps)]]);
 
-test('the reference solution gets full points', async () => {
+test('the reference solution gets full points', longBecause('it grades a whole lab'), async () => {
   expect(await gradeOf('order', solutionOf('order'), RUNS)).toMatchObject({ points: 100, hidden: { held: RUNS } });
 });
 

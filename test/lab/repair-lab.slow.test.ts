@@ -26,8 +26,10 @@ test.for(sampleOf([0, 1, 2], 1))('fix %i earns the points of one scenario', long
   expect(await pointsOf(edited(STARTER, [FIXES[i]!]))).toEqual([0, 0, 0, 0].with(i, 10));
 });
 
-test('all three fixes together pass the hunt', longBecause('it grades a whole lab'), async () => {
-  expect(await pointsOf(REPAIRED)).toEqual([10, 10, 10, 70]);
+inFullRun(() => {
+  test('all three fixes together pass the hunt', longBecause('it grades a whole lab'), async () => {
+    expect(await pointsOf(REPAIRED)).toEqual([10, 10, 10, 70]);
+  });
 });
 
 inFullRun(() => {
@@ -104,28 +106,30 @@ test.for([
   expect(await grade(source)).toMatchObject({ points: 0, of: 100 });
 });
 
-test(
-  'a copy of the lab hands out only what its public scenarios use, and refuses a scenario that needs no work',
-  longBecause('it starts lab 5 twice, and grades it'),
-  async () => {
-    skipPacking();
-    const [lab, student] = [newFolder(), newFolder()];
-    cpSync('docs/labs/05-fix-a-work-queue', lab, { recursive: true, filter: (path) => !LATER_SCENARIO.test(path) });
-    const scenario = readFileSync(join(lab, 'public-1-a-worker-dies.yaml'), 'utf8');
-    for (const name of ['solution.ts', 'answer.ts', 'repair.ts']) writeFileSync(join(lab, name), REPAIRED);
-    cpSync(join(lab, 'shop.ts'), join(lab, 'strict.ts'));
-    writeFileSync(join(lab, 'hidden-1.yaml'), scenario.replace('shop.ts', 'strict.ts'));
-    expect(await zablab(['lab', 'start', lab, student])).toMatchObject({ code: 0 });
-    expect(
-      readdirSync(student, { recursive: true, encoding: 'utf8' })
-        .filter((name) => /\.ts$|hidden/.test(name))
-        .sort()
-        .join(' '),
-    ).toBe('lab/session.ts lab/shop.ts lab/starter.ts repair.ts sandbox.d.ts session.ts shop.ts');
-    expect(readFileSync(join(student, 'repair.ts'), 'utf8')).toBe(STARTER);
-    writeFileSync(join(student, 'shop.ts'), 'export function shop(zk) { zk.report({ booked: 9 }); }');
-    expect(await zablab(['lab', 'grade', student, '--lab', lab, '--quiet'])).toMatchObject({ out: 'repair: 0 of 100\n', err: '' });
-    writeFileSync(join(lab, 'public-0.yaml'), scenario.replace(/ {2}- start: [^]*/, ''));
-    expect((await zablab(['lab', 'start', lab, newFolder()])).err).toContain('empty functions pass');
-  },
-);
+inFullRun(() => {
+  test(
+    'a copy of the lab hands out only what its public scenarios use, and refuses a scenario that needs no work',
+    longBecause('it starts lab 5 twice, and grades it'),
+    async () => {
+      skipPacking();
+      const [lab, student] = [newFolder(), newFolder()];
+      cpSync('docs/labs/05-fix-a-work-queue', lab, { recursive: true, filter: (path) => !LATER_SCENARIO.test(path) });
+      const scenario = readFileSync(join(lab, 'public-1-a-worker-dies.yaml'), 'utf8');
+      for (const name of ['solution.ts', 'answer.ts', 'repair.ts']) writeFileSync(join(lab, name), REPAIRED);
+      cpSync(join(lab, 'shop.ts'), join(lab, 'strict.ts'));
+      writeFileSync(join(lab, 'hidden-1.yaml'), scenario.replace('shop.ts', 'strict.ts'));
+      expect(await zablab(['lab', 'start', lab, student])).toMatchObject({ code: 0 });
+      expect(
+        readdirSync(student, { recursive: true, encoding: 'utf8' })
+          .filter((name) => /\.ts$|hidden/.test(name))
+          .sort()
+          .join(' '),
+      ).toBe('lab/session.ts lab/shop.ts lab/starter.ts repair.ts sandbox.d.ts session.ts shop.ts');
+      expect(readFileSync(join(student, 'repair.ts'), 'utf8')).toBe(STARTER);
+      writeFileSync(join(student, 'shop.ts'), 'export function shop(zk) { zk.report({ booked: 9 }); }');
+      expect(await zablab(['lab', 'grade', student, '--lab', lab, '--quiet'])).toMatchObject({ out: 'repair: 0 of 100\n', err: '' });
+      writeFileSync(join(lab, 'public-0.yaml'), scenario.replace(/ {2}- start: [^]*/, ''));
+      expect((await zablab(['lab', 'start', lab, newFolder()])).err).toContain('empty functions pass');
+    },
+  );
+});

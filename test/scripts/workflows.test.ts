@@ -6,8 +6,9 @@ const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { script
 const callers = [...readdirSync('.github/workflows').map((name) => `.github/workflows/${name}`), '.ci/run', 'CONTRIBUTING.md'];
 
 test.for(callers)('%s calls only scripts that exist', (path) => {
-  const called = [...readFileSync(path, 'utf8').matchAll(/npm run ([\w:]+)/g)].map(([, name]) => name);
-  expect(called).not.toEqual([]);
+  const text = readFileSync(path, 'utf8');
+  const called = [...text.matchAll(/npm run ([\w:]+)/g)].map(([, name]) => name);
+  expect(text).toMatch(/npm run \w|bash \.ci\/run/);
   expect(Object.keys(scripts)).toEqual(expect.arrayContaining(called));
 });
 

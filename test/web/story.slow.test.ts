@@ -16,6 +16,7 @@ import { everyNth, repeats } from '../support/sample.ts';
 import { click, openAtFault, playTo } from './menu-faults.ts';
 import { NOTHING, scenarioText } from './moment.ts';
 import { verdictOf } from './verdict.ts';
+import { longBecause } from '../support/long-test.ts';
 
 const PRESSES_MAX = 400;
 const SCENARIOS = ['basics', 'failures', 'services', 'sync'].flatMap((folder) =>
@@ -32,7 +33,7 @@ function pressToEnd(session: Session): void {
   expect(outlookOf(session).end?.event).toBe(cursorEvent(session));
 }
 
-test.for(SAMPLE)('Next ends %s with the verdict of `run`, after every step', (id) => {
+test.for(SAMPLE)('Next ends %s with the verdict of `run`, after every step', longBecause('it steps through a whole scenario'), (id) => {
   const session = open(id);
   if (!outlookOf(session).hasEnd) return expect(scenarioText(id)).toContain('workload');
 

@@ -8,13 +8,15 @@ import { newFolder } from '../../support/folder.ts';
 import { longBecause } from '../../support/long-test.ts';
 import { inFullRun } from '../../support/sample.ts';
 
-test('bench --json prints the figures of one part in the documented shape', longBecause('it measures a whole part'), async () => {
-  const { code, out, err } = await zablab(['bench', 'scale', '--quick', '--json']);
-  expect({ code, err }).toEqual({ code: 0, err: '' });
-  const { figures, quick, complete } = benchJson.parse(JSON.parse(out));
-  expect({ quick, complete }).toEqual({ quick: true, complete: true });
-  expect(figures.map(({ id }) => id)).toContain('znode-bytes');
-  expect(figures.map(({ id }) => id)).not.toContain('lock-test');
+inFullRun(() => {
+  test('bench --json prints the figures of one part in the documented shape', longBecause('it measures a whole part'), async () => {
+    const { code, out, err } = await zablab(['bench', 'scale', '--quick', '--json']);
+    expect({ code, err }).toEqual({ code: 0, err: '' });
+    const { figures, quick, complete } = benchJson.parse(JSON.parse(out));
+    expect({ quick, complete }).toEqual({ quick: true, complete: true });
+    expect(figures.map(({ id }) => id)).toContain('znode-bytes');
+    expect(figures.map(({ id }) => id)).not.toContain('lock-test');
+  });
 });
 
 inFullRun(() => {

@@ -13,19 +13,25 @@ async function compared(scenario: string, folder: string): Promise<BuildComparis
   return explainJson.parse(JSON.parse(out)).against!;
 }
 
-test(
-  'explain --against names a wrong value in memory and its line, before any event shows it',
-  longBecause('it starts both builds as processes'),
-  async () => {
-    const { folder, file, line } = buildWith('client/read-thread.ts', 'client.lastZxid = reply.zxid;', 'client.lastZxid = reply.zxid - 1;');
-    const { state, event, changedCode } = await compared('failures/leader-crash', folder);
-    expect(state).toMatchObject({ part: 'alice client', field: { path: 'lastZxid' } });
-    expect(state?.event).toBeLessThan(event ?? 0);
-    expect(state?.field.writtenHere[0]).toMatchObject({ file, line });
-    expect(state?.field.writtenThere[0]).toMatchObject({ file, line, text: expect.stringContaining('reply.zxid - 1') });
-    expect(changedCode).toMatchObject([{ file, here: [{ line }], there: [{ line }] }]);
-  },
-);
+inFullRun(() => {
+  test(
+    'explain --against names a wrong value in memory and its line, before any event shows it',
+    longBecause('it starts both builds as processes'),
+    async () => {
+      const { folder, file, line } = buildWith(
+        'client/read-thread.ts',
+        'client.lastZxid = reply.zxid;',
+        'client.lastZxid = reply.zxid - 1;',
+      );
+      const { state, event, changedCode } = await compared('failures/leader-crash', folder);
+      expect(state).toMatchObject({ part: 'alice client', field: { path: 'lastZxid' } });
+      expect(state?.event).toBeLessThan(event ?? 0);
+      expect(state?.field.writtenHere[0]).toMatchObject({ file, line });
+      expect(state?.field.writtenThere[0]).toMatchObject({ file, line, text: expect.stringContaining('reply.zxid - 1') });
+      expect(changedCode).toMatchObject([{ file, here: [{ line }], there: [{ line }] }]);
+    },
+  );
+});
 
 inFullRun(() => {
   test('explain --against names the line that requested an effect which the other build drops', async () => {

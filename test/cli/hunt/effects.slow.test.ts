@@ -51,23 +51,25 @@ test("a rule that has an effect doesn't hide one that was never tested", longBec
   });
 });
 
-test(
-  'a change that affects runs and survives them is tested, and its counts survive resuming and merging',
-  longBecause('it compares four hunts'),
-  async () => {
-    const bug = ['--bug', bugFile('export const needsSnapshotAfter = () => true, epochNeedsQuorum = true;'), '--no-shrink'];
-    const [early, late] = [newFolder(), newFolder()];
-    const { effects } = await jsonOf(...bug, '--runs', '2');
-    await hunt(...bug, '--runs', '1', '--out', early);
-    await hunt(...bug, '--seeds', '2..2', '--out', late);
+inFullRun(() => {
+  test(
+    'a change that affects runs and survives them is tested, and its counts survive resuming and merging',
+    longBecause('it compares four hunts'),
+    async () => {
+      const bug = ['--bug', bugFile('export const needsSnapshotAfter = () => true, epochNeedsQuorum = true;'), '--no-shrink'];
+      const [early, late] = [newFolder(), newFolder()];
+      const { effects } = await jsonOf(...bug, '--runs', '2');
+      await hunt(...bug, '--runs', '1', '--out', early);
+      await hunt(...bug, '--seeds', '2..2', '--out', late);
 
-    expect((await jsonOf('--merge', late, early, late)).effects).toEqual(effects);
-    expect((await jsonOf(...bug, '--runs', '2', '--out', early, '--resume')).effects).toEqual(effects);
-    expect((await hunt('--merge', early)).out).toMatch(
-      /^No violations found\.\nTested mine@[^]* 2 of 2 runs, and gave a different answer in 2\./,
-    );
-  },
-);
+      expect((await jsonOf('--merge', late, early, late)).effects).toEqual(effects);
+      expect((await jsonOf(...bug, '--runs', '2', '--out', early, '--resume')).effects).toEqual(effects);
+      expect((await hunt('--merge', early)).out).toMatch(
+        /^No violations found\.\nTested mine@[^]* 2 of 2 runs, and gave a different answer in 2\./,
+      );
+    },
+  );
+});
 
 test("runs that were saved without counts don't pass for runs without an effect", async () => {
   const folder = newFolder();
@@ -87,33 +89,37 @@ test("runs that were saved without counts don't pass for runs without an effect"
   expect((await hunt('--bug', 'ZOOKEEPER-3701', '--runs', '3', '--out', folder, '--resume')).out).toContain('none of the 1 counted run.');
 });
 
-test('the closing line gives the whole time', longBecause('it needs a hunt that minimizes'), async () => {
-  const folder = newFolder();
-  const { out } = await hunt('--bug', 'commit-with-minority', '--runs', '9', '--out', folder);
-  const { wallMs, wallMsTotal } = huntJson.parse(JSON.parse(readFileSync(join(folder, 'hunt.json'), 'utf8')));
-  expect(wallMsTotal).toBeGreaterThan(wallMs);
-  expect(out).toContain(`events in ${tenthsText(wallMsTotal! * 1000)}\n`);
+inFullRun(() => {
+  test('the closing line gives the whole time', longBecause('it needs a hunt that minimizes'), async () => {
+    const folder = newFolder();
+    const { out } = await hunt('--bug', 'commit-with-minority', '--runs', '9', '--out', folder);
+    const { wallMs, wallMsTotal } = huntJson.parse(JSON.parse(readFileSync(join(folder, 'hunt.json'), 'utf8')));
+    expect(wallMsTotal).toBeGreaterThan(wallMs);
+    expect(out).toContain(`events in ${tenthsText(wallMsTotal! * 1000)}\n`);
+  });
 });
 
-test('--against is inconclusive for an edit that no run reaches', longBecause('it starts another build twice'), async () => {
-  const { folder } = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false');
-  const { code, out } = await hunt('--runs', '2', '--against', folder, ...NO_WALKS);
-  expect(code).toBe(0);
-  expect(out).toMatch(/^Inconclusive: .*\nYour edit changed none of 2 runs\.[^]*SCENARIO --from-script --against /);
+inFullRun(() => {
+  test('--against is inconclusive for an edit that no run reaches', longBecause('it starts another build twice'), async () => {
+    const { folder } = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false');
+    const { code, out } = await hunt('--runs', '2', '--against', folder, ...NO_WALKS);
+    expect(code).toBe(0);
+    expect(out).toMatch(/^Inconclusive: .*\nYour edit changed none of 2 runs\.[^]*SCENARIO --from-script --against /);
 
-  // Each of these runs ends its chunk in the other build, because it violates an invariant there.
-  const reached = await hunt(
-    'bugs/zookeeper-3701',
-    '--bug',
-    'none',
-    '--from-script',
-    '--seeds',
-    '5..6',
-    '--no-shrink',
-    '--against',
-    folder,
-  );
-  expect(reached.out).toMatch(/^No violations found\.\nYour edit changed 2 of 2 runs \(first at seed 5\)\./);
+    // Each of these runs ends its chunk in the other build, because it violates an invariant there.
+    const reached = await hunt(
+      'bugs/zookeeper-3701',
+      '--bug',
+      'none',
+      '--from-script',
+      '--seeds',
+      '5..6',
+      '--no-shrink',
+      '--against',
+      folder,
+    );
+    expect(reached.out).toMatch(/^No violations found\.\nYour edit changed 2 of 2 runs \(first at seed 5\)\./);
+  });
 });
 
 test('--against says so if the other checkout has the edit too', async () => {

@@ -64,7 +64,7 @@ test("a folder's experiments run in full, and count as one result each", longBec
   expect([code, runs.length, experiments.map((each) => each.runs.length)]).toEqual([0, 0, [3]]);
 });
 
-test('Ctrl-C prints the runs so far, spread evenly over the settings', async () => {
+test('Ctrl-C prints the runs so far, spread evenly over the settings', longBecause('it starts a process and its threads'), async () => {
   for (let waitMs = 1500; ; waitMs *= 2) {
     const child = spawn(process.execPath, [LAUNCHER, 'run', 'x.yaml', '--seeds', '1..50000', '--jobs', '1', '--json'], { cwd: folder });
     let out = '';

@@ -18,6 +18,7 @@ import { HeapFullError, setRunGuard } from '../../../src/simulation/run-guard.ts
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 import { longBecause } from '../../support/long-test.ts';
+import { inFullRun } from '../../support/sample.ts';
 
 /** To its thread, this is the same as a suspension: wall time passes, and CPU time doesn't. */
 const freeze = (ms: number) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
@@ -61,21 +62,23 @@ test('a hunt or sweep of chosen seeds has no time limit unless it gets one', () 
   ]);
 });
 
-test(
-  'a counterexample is refined in the same way if a run is frozen until the watchdog interrupts it',
-  longBecause('it refines a counterexample twice'),
-  async ({ onTestFinished }) => {
-    const order = await orderFor('commit-with-minority');
-    const undisturbed = await refineUntil(order, () => false);
-    expect(undisturbed).toMatchObject({ property: 'I-LOSS', shrunk: true });
+inFullRun(() => {
+  test(
+    'a counterexample is refined in the same way if a run is frozen until the watchdog interrupts it',
+    longBecause('it refines a counterexample twice'),
+    async ({ onTestFinished }) => {
+      const order = await orderFor('commit-with-minority');
+      const undisturbed = await refineUntil(order, () => false);
+      expect(undisturbed).toMatchObject({ property: 'I-LOSS', shrunk: true });
 
-    let looks = 0;
-    onTestFinished(() => setRunGuard(() => {}));
-    setRunGuard(() => void (++looks === 100 && freeze(Infinity)));
-    expect(await refineUntil(order, () => false, 2000)).toEqual(undisturbed);
-    expect(looks).toBeGreaterThan(100);
-  },
-);
+      let looks = 0;
+      onTestFinished(() => setRunGuard(() => {}));
+      setRunGuard(() => void (++looks === 100 && freeze(Infinity)));
+      expect(await refineUntil(order, () => false, 2000)).toEqual(undisturbed);
+      expect(looks).toBeGreaterThan(100);
+    },
+  );
+});
 
 test(
   'harm that was found within the budget survives a suspension that outlasts the budget',

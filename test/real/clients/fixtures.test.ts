@@ -8,7 +8,7 @@ import { blocksOf, isAsShown } from '../../manual/blocks.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 import { longBecause } from '../../support/long-test.ts';
-import { IS_FULL_RUN } from '../../support/sample.ts';
+import { inFullRun, IS_FULL_RUN } from '../../support/sample.ts';
 import { suite } from '../../support/suites.ts';
 import { runToEnd } from './process.ts';
 import { findCurator, findKazoo, findPytest9 } from './tools.ts';
@@ -142,11 +142,13 @@ suite('Curator', findCurator(), () => {
       `mkdir -p src/test/java\ncp ${files.map((file) => `'${resolve(file)}'`).join(' ')} src/test/java\n${run}`,
     );
 
-  test('the JUnit extension sweeps a test, runs two ensembles, and reports an armed fault', RUNS_JUNIT, async () => {
-    const report = await runWith('fixtures/ZablabExtension.java', 'test/real/clients/java/SweepTest.java');
-    expect(report).toMatch(/1 failed, 1 passed\nFailure in 1 rerun: NodeExistsException at SweepTest.java:\d+/);
-    expect(report).toContain('zablab.fault("lose-reply: { client: w, op: create }");');
-    expect(report).toMatch(/never fired[^]* 2 tests failed/);
+  inFullRun(() => {
+    test('the JUnit extension sweeps a test, runs two ensembles, and reports an armed fault', RUNS_JUNIT, async () => {
+      const report = await runWith('fixtures/ZablabExtension.java', 'test/real/clients/java/SweepTest.java');
+      expect(report).toMatch(/1 failed, 1 passed\nFailure in 1 rerun: NodeExistsException at SweepTest.java:\d+/);
+      expect(report).toContain('zablab.fault("lose-reply: { client: w, op: create }");');
+      expect(report).toMatch(/never fired[^]* 2 tests failed/);
+    });
   });
 
   test("a sweep's failed rerun fails alone too, until the bug is fixed", RUNS_JUNIT, async () => {

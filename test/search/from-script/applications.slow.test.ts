@@ -15,7 +15,7 @@ import { openSession } from '../../../web/worker/perform-action.ts';
 import { runText, scenarioWith } from '../../programs/run-program.ts';
 import { NOTHING } from '../../web/moment.ts';
 import { longBecause } from '../../support/long-test.ts';
-import { everyNth } from '../../support/sample.ts';
+import { everyNth, inFullRun } from '../../support/sample.ts';
 
 function firstRepro(script: string, mutations: readonly string[] = []): string {
   const settings = { preset: 'fixed', mutations, without: [], strategy: 'full', properties: [], ensemble: null, script } as const;
@@ -97,12 +97,14 @@ test(
   },
 );
 
-test(
-  "the workbench's search shortens a pause to little more than the session timeout",
-  longBecause('it searches for a violation and minimizes it'),
-  () => {
-    const { search, steps } = startFaultSearch(parseScenario(classicMistakes()[0]!, 'app'), {}, null);
-    runToCompletion(steps);
-    expect(search.found!.clicks.at(-1)!.at).toBeLessThan(13_000_000);
-  },
-);
+inFullRun(() => {
+  test(
+    "the workbench's search shortens a pause to little more than the session timeout",
+    longBecause('it searches for a violation and minimizes it'),
+    () => {
+      const { search, steps } = startFaultSearch(parseScenario(classicMistakes()[0]!, 'app'), {}, null);
+      runToCompletion(steps);
+      expect(search.found!.clicks.at(-1)!.at).toBeLessThan(13_000_000);
+    },
+  );
+});

@@ -62,15 +62,21 @@ const hangs: Decisions['client']['acquires'] = function* (path, tag, decide) {
   return outcome;
 };
 
-test('a lock that hangs is a counterexample that replays and shrinks', longBecause('it minimizes a run with an acceptance phase'), () => {
-  const { id } = addCustomMutation({ id: 'lock-hangs', edits: [{ layer: 'client', set: 'acquires', to: hangs }] }, '', BUG_FREE_DECISIONS);
-  const find = firstFind({ mutations: [id] }, 20);
-  expect(find).toMatchObject({ property: 'I-WORK', kind: 'recipe-hangs', mutations: [id] });
-  expect(runToEnd(openRun(parseScenario(find.repro ?? '', 'found.yaml')))).toMatchObject({ ok: true, violation: { id: 'I-WORK' } });
-  const shrinker = startCounterexampleShrinker(find, FIXED);
-  if (shrinker === null) throw new Error('the counterexample violates nothing');
-  while (shrinker.passes.next().done !== true);
-  expect(currentShrinkResult(shrinker.smallest.open).deviations).toBeLessThanOrEqual(6);
+inFullRun(() => {
+  test('a lock that hangs is a counterexample that replays and shrinks', longBecause('it minimizes a run with an acceptance phase'), () => {
+    const { id } = addCustomMutation(
+      { id: 'lock-hangs', edits: [{ layer: 'client', set: 'acquires', to: hangs }] },
+      '',
+      BUG_FREE_DECISIONS,
+    );
+    const find = firstFind({ mutations: [id] }, 20);
+    expect(find).toMatchObject({ property: 'I-WORK', kind: 'recipe-hangs', mutations: [id] });
+    expect(runToEnd(openRun(parseScenario(find.repro ?? '', 'found.yaml')))).toMatchObject({ ok: true, violation: { id: 'I-WORK' } });
+    const shrinker = startCounterexampleShrinker(find, FIXED);
+    if (shrinker === null) throw new Error('the counterexample violates nothing');
+    while (shrinker.passes.next().done !== true);
+    expect(currentShrinkResult(shrinker.smallest.open).deviations).toBeLessThanOrEqual(6);
+  });
 });
 
 test.for([

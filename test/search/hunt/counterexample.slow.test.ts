@@ -54,7 +54,7 @@ test("a hunt's I-LIVE violation is reproduced even when it falls between the hun
   expect.unreachable('no run of the theme has it');
 });
 
-test('a counterexample can include added servers, and they keep their names', () => {
+test('a counterexample can include added servers, and they keep their names', longBecause('it hunts until it finds one'), () => {
   const selection = selectionOf('ZOOKEEPER-2172');
   for (let seed = 1; seed <= 100; seed++) {
     const result = runHuntPlan(makeHuntPlan('members', String(seed)), decisionsForBugs(selection), { stops: true, properties: ['I-CFG'] });

@@ -96,7 +96,7 @@ test('shrinking reduces five servers to three and removes unneeded clients', () 
   expect(scenario.document.clients?.length ?? 0).toBeLessThanOrEqual(1);
 });
 
-test('a schedule found by exploration shrinks to at most 12 deviations', () => {
+test('a schedule found by exploration shrinks to at most 12 deviations', longBecause('it explores, and then minimizes'), () => {
   const scenario = parseScenario(readFileSync('scenarios/models/joining-follower.yaml', 'utf8'), 'model');
   const model = buildExplorationModel(scenario, { mutations: ['ZOOKEEPER-4394'] }, {});
   const exploration = startExploration(model);

@@ -91,18 +91,20 @@ test.for([1, 2, 5])("lasting runs of a user's %i voters violate nothing", (voter
   expect(runs.flatMap(({ find }) => find ?? [])).toEqual([]);
 });
 
-test(
-  "the default hunt finds a session's oversized close in a lasting run, which `varied` misses",
-  longBecause('the bug needs a crowded session and lasting faults'),
-  async () => {
-    const { strategy, found } = JSON.parse((await hunt('--bug ZOOKEEPER-4306 --seeds 37..60 --no-shrink --json')).out);
-    expect(strategy).toBe('thorough');
-    expect(found).toMatchObject([{ strategy: 'lasting', mutations: ['ZOOKEEPER-4306'] }]);
+inFullRun(() => {
+  test(
+    "the default hunt finds a session's oversized close in a lasting run, which `varied` misses",
+    longBecause('the bug needs a crowded session and lasting faults'),
+    async () => {
+      const { strategy, found } = JSON.parse((await hunt('--bug ZOOKEEPER-4306 --seeds 37..60 --no-shrink --json')).out);
+      expect(strategy).toBe('thorough');
+      expect(found).toMatchObject([{ strategy: 'lasting', mutations: ['ZOOKEEPER-4306'] }]);
 
-    expect((await hunt(`--bug ZOOKEEPER-4306 --no-shrink --seed ${found[0].seed} --strategy thorough`)).code).toBe(1);
-    expect((await hunt(`--bug ZOOKEEPER-4306 --no-shrink --seed ${found[0].seed} --strategy varied`)).code).toBe(0);
-  },
-);
+      expect((await hunt(`--bug ZOOKEEPER-4306 --no-shrink --seed ${found[0].seed} --strategy thorough`)).code).toBe(1);
+      expect((await hunt(`--bug ZOOKEEPER-4306 --no-shrink --seed ${found[0].seed} --strategy varied`)).code).toBe(0);
+    },
+  );
+});
 
 test('the story of an oversized close names the session that it ends', async () => {
   expect((await zablab(['explain', 'bugs/zookeeper-4306'])).out).toMatch(/, the end of \w+'s session/);

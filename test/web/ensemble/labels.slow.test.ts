@@ -151,18 +151,20 @@ function stagesOfSteps(id: string, presses: number): StageViewModel[] {
   });
 }
 
-test.for([...DEMONSTRATIONS.keys()])('each message in %s has its whole label', (id) => {
-  const pictures = stagesOfSteps(id, 24).map((stage) => drawPicture(stage, DEMONSTRATION));
-  const labels = pictures.flatMap((picture) => picture.labels);
-  const shortened = labels.flatMap(({ occupant, wording }) => {
-    if (!('top' in occupant)) return [];
-    const { top } = occupant;
-    const text = `${wording?.title.replace(/, held| \+\d+/g, '')} ${wording?.detail}`;
-    const isWhole = wording !== null && (top.vote !== null || top.sync !== undefined || text.startsWith(messageMeaning(top)));
-    return isWhole ? [] : `${messageMeaning(top)} as ${text}`;
+inFullRun(() => {
+  test.for([...DEMONSTRATIONS.keys()])('each message in %s has its whole label', (id) => {
+    const pictures = stagesOfSteps(id, 24).map((stage) => drawPicture(stage, DEMONSTRATION));
+    const labels = pictures.flatMap((picture) => picture.labels);
+    const shortened = labels.flatMap(({ occupant, wording }) => {
+      if (!('top' in occupant)) return [];
+      const { top } = occupant;
+      const text = `${wording?.title.replace(/, held| \+\d+/g, '')} ${wording?.detail}`;
+      const isWhole = wording !== null && (top.vote !== null || top.sync !== undefined || text.startsWith(messageMeaning(top)));
+      return isWhole ? [] : `${messageMeaning(top)} as ${text}`;
+    });
+    expect([...shortened, ...pictures.flatMap(({ unslotted }) => unslotted)]).toEqual([]);
+    expect(labels).not.toEqual([]);
   });
-  expect([...shortened, ...pictures.flatMap(({ unslotted }) => unslotted)]).toEqual([]);
-  expect(labels).not.toEqual([]);
 });
 
 inFullRun(() => {
