@@ -1,6 +1,6 @@
 // `npm run test:all`: runs every test with all of its cases, in parts, and skips the files that have passed on this commit.
-// `--part 2` runs one part. Any other arguments go to Vitest, which then runs once and remembers nothing.
 
+import { existsSync } from 'node:fs';
 import { readDurations } from '../../test/support/durations.ts';
 import { listTestFiles } from '../../test/support/tiers.ts';
 import { git, INTERRUPTED, runVitest } from './commands.ts';
@@ -9,11 +9,16 @@ import { findProgressFile, PROGRESS_FOLDER, readPassed, writePassed } from './pr
 
 const FULL_RUN = { ZABLAB_ALL_SEEDS: '1' };
 
+const USAGE = `Usage:
+  npm run test:all                 run every part, except the files that have passed since your last change
+  npm run test:all -- --part 2     run one part (2/10 divides the run into ten)
+  npm run test:all -- NAME [-u]    run the files whose paths contain NAME, with any of Vitest's options`;
+
 function main(args: readonly string[]): number {
   const choice = /^--part(?:[= ](.*))?$/.exec(args.join(' '));
-  if (choice === null && args.length > 0) return runVitest(args, FULL_RUN);
-
   const files = listTestFiles();
+  if (choice === null && args.length > 0) return runNamed(args, files);
+
   let parts: Part[];
   try {
     parts = chooseParts(readDurations(), files, choice === null ? undefined : (choice[1] ?? ''));
@@ -30,13 +35,32 @@ function main(args: readonly string[]): number {
   for (const part of parts) {
     const status = runPart(part, progress);
     if (status === 'outdated') return 1;
-    if (status === INTERRUPTED) return INTERRUPTED;
+    if (status === INTERRUPTED) {
+      console.log(`\n${describeProgress(files, progress)}`);
+      return INTERRUPTED;
+    }
     if (status !== 0) failed.push(part.name);
   }
 
   if (failed.length > 0) console.log(`\nFailed parts: ${failed.join(', ')}`);
   console.log(describeProgress(files, progress));
   return failed.length === 0 ? 0 : 1;
+}
+
+/** Runs Vitest once, and remembers nothing. */
+function runNamed(args: readonly string[], files: readonly string[]): number {
+  const [first = ''] = args;
+  if (first === '--help' || first === '-h') {
+    console.log(USAGE);
+    return 0;
+  }
+
+  const name = first.replace(/^\.\/|:\d+$/g, '').toLowerCase();
+  if (!first.startsWith('-') && !files.some((path) => path.toLowerCase().includes(name)) && !existsSync(first)) {
+    console.error(`No test file's path contains "${first}".\n${USAGE}`);
+    return 2;
+  }
+  return runVitest(args, FULL_RUN);
 }
 
 /** Returns Vitest's exit code, unless the project has changed meanwhile. */

@@ -16,7 +16,9 @@ export function chooseParts(durations: Durations, files: readonly string[], choi
   const usualCount = Math.ceil(sumCosts(durations, files, true) / PART_SECONDS);
   const [, index = '0', count = String(usualCount)] = /^(\d{1,3})(?:\/(\d{1,3}))?$/.exec(choice ?? '') ?? [];
   if (choice !== undefined && (Number(index) < 1 || Number(index) > Number(count))) {
-    throw new Error(`There's no part "${choice}". Choose one from 1 to ${usualCount}, as in: npm run test:all -- --part 1`);
+    throw new Error(
+      `There's no part "${choice}". Choose one from 1 to ${Number(count) || usualCount}, as in: npm run test:all -- --part 1`,
+    );
   }
 
   const groups = splitByCost(files, Number(count), (path) => costOf(durations, path, true));

@@ -6,12 +6,20 @@ import { listTestFiles, tierOf } from '../../test/support/tiers.ts';
 import { git, gitPaths, listUntracked, runVitest } from './commands.ts';
 import { chooseTests, makeImportReader } from './ranking.ts';
 
-/** About two minutes on the reference machine's two cores, once the workers have warmed up. */
-const BUDGET_SECONDS = 200;
+/** About three minutes on the reference machine's two cores, because the workers start cold. */
+const BUDGET_SECONDS = 150;
 const COMMITS_READ = 1500;
 const DEFAULT_BASES = ['origin/HEAD', 'origin/main', 'main', 'HEAD'];
 
+const USAGE = `Usage: npm run test:related -- [BASE]
+Runs the quick tier, and the long test files that your changes since BASE are most likely to break. BASE is a branch or commit (default: main).`;
+
 function main([given, ...others]: readonly string[]): number {
+  if (given === '--help' || given === '-h') {
+    console.log(USAGE);
+    return 0;
+  }
+
   const base = others.length === 0 ? findBase(given === undefined ? DEFAULT_BASES : [given]) : null;
   if (base === null) {
     const problem = given === undefined ? "This isn't a Git checkout" : `"${[given, ...others].join(' ')}" isn't a branch or commit`;
@@ -30,11 +38,15 @@ function main([given, ...others]: readonly string[]): number {
   };
   const chosen = chooseTests(long, evidence, BUDGET_SECONDS);
 
-  console.log(`Changed files since ${base.name}: ${changed.size}. Running the quick tier, and then ${chosen.length} of the long files.`);
+  console.log(
+    `Changed files since ${base.name}: ${changed.size}. Running the quick tier, and then ${chosen.length} of the ${long.length} long files.`,
+  );
   if (runVitest(['--mode', 'quick']) !== 0) {
     console.log('The quick tier failed, so none of the long files ran.');
     return 1;
   }
+
+  if (chosen.length > 0) console.log(`\nThe quick tier passed. Now running ${chosen.length} of the long files.`);
 
   // Without a file, Vitest would run them all.
   const status = chosen.length === 0 ? 0 : runVitest(chosen);

@@ -40,9 +40,9 @@ function makeRepository() {
   write('test/long.slow.test.ts', testText('long'));
   spawnSync('sh', ['-c', 'git init -b main && git add . && git -c user.name=t -c user.email=t@example.org commit -m t'], { cwd, env });
 
-  const run = (script: string) => {
+  const run = (script: string, ...given: string[]) => {
     write('ran.log');
-    const args = ['--import', urlOf('test/support/use-typescript.mjs'), resolve(`scripts/test-runs/${script}.ts`)];
+    const args = ['--import', urlOf('test/support/use-typescript.mjs'), resolve(`scripts/test-runs/${script}.ts`), ...given];
     const { status, stdout } = spawnSync(process.execPath, args, { cwd, env, encoding: 'utf8' });
     const ran = readFileSync(join(cwd, 'ran.log'), 'utf8').match(/\S+/g) ?? [];
     return { status, ran: ran.toSorted(), last: stdout.trimEnd().split('\n').at(-1) };
@@ -93,3 +93,12 @@ test(
     expect(run('related')).toEqual({ status: 1, ran: ['long', 'quick'], last: expect.stringContaining('Left out 0 of the 1') });
   },
 );
+
+test.for([
+  ['all', '--help', 0],
+  ['all', 'no-such-name', 2],
+  ['related', '--help', 0],
+  ['related', 'no-such-branch', 2],
+] as const)('test:%s %s runs nothing', ([script, argument, status]) => {
+  expect(makeRepository().run(script, argument)).toMatchObject({ status, ran: [] });
+});

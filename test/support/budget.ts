@@ -13,6 +13,7 @@ export interface Budget {
 export const BUDGET: Budget = { ci: 6200, quick: 175 };
 
 const LONGEST_NAMED = 5;
+const SAVING = 'First run `ZABLAB_SAVE_DURATIONS=1 npx vitest run` with';
 
 /** Returns a sentence for each budget that these files exceed. */
 export function listOverruns(durations: Durations, paths: readonly string[], budget = BUDGET): string[] {
@@ -29,9 +30,9 @@ export function listOverruns(durations: Durations, paths: readonly string[], bud
     const unrecorded = files.filter((path) => !(path in durations));
     return [
       `${name} cost ${Math.ceil(total)} CPU s, but their budget is ${limit}.`,
-      'Shrink or sample some, and save their times (see "What a test may cost" in docs/contributing.md).',
+      ...(unrecorded.length === 0 ? [] : [`${SAVING} these, which count at a default cost: ${unrecorded.join(', ')}.`]),
+      'Shrink or sample some tests, and save their times (see "What a test may cost" in docs/contributing.md).',
       `The longest are ${longest.join(', ')}.`,
-      ...(unrecorded.length === 0 ? [] : [`These count at a default cost: ${unrecorded.join(', ')}.`]),
     ].join(' ');
   });
 }

@@ -2,7 +2,7 @@
 
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import type { Reporter, TestModule } from 'vitest/node';
-import { describeCosts, recordCosts, type MeasuredFile } from './costs.ts';
+import { calibratedScale, describeCosts, listLongTests, recordCosts, type MeasuredFile } from './costs.ts';
 import { MEASURES_CHILDREN } from './cpu-time.ts';
 import { readDurations, SAVES_DURATIONS, writeDurations } from './durations.ts';
 import { IS_FULL_RUN } from './sample.ts';
@@ -46,5 +46,6 @@ function save(modules: readonly TestModule[], files: readonly MeasuredFile[]): s
   writeFileSync('test-results/costs.json', `${JSON.stringify({ calibrations, files }, null, 1)}\n`);
   return [
     `Saved ${files.length} entries in test/support/durations.json. Each test's CPU time on this machine is in test-results/costs.json.`,
+    ...listLongTests(files, calibratedScale(calibrations)),
   ];
 }

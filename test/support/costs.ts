@@ -32,7 +32,10 @@ export function describeCosts(durations: Durations, files: readonly MeasuredFile
 
   const lines = [...unrecorded, ...(scale === null ? [] : [...listOutgrown(durations, recorded, scale), ...listLongTests(files, scale)])];
   if (lines.length === 0) return [];
-  return ['Costs to look at (see "What a test may cost" in docs/contributing.md):', ...lines.map((line) => `  ${line}`)];
+  return [
+    'Costs to look at, in CPU seconds of the reference machine (see "What a test may cost" in docs/contributing.md):',
+    ...lines.map((line) => `  ${line}`),
+  ];
 }
 
 /** Returns the durations with those of these files replaced. `calibrations` are this machine's times for the fixed work. */
@@ -42,7 +45,7 @@ export function recordCosts(
   calibrations: readonly number[],
   isFullRun: boolean,
 ): Durations {
-  const scale = REFERENCE_CALIBRATION_SECONDS / median(calibrations);
+  const scale = calibratedScale(calibrations);
 
   const entries = files.map(({ path, cpuSeconds, wallSeconds }): [string, Duration] => {
     const earlier = durations[path];
@@ -58,6 +61,11 @@ export function recordCosts(
   return { ...durations, ...Object.fromEntries(entries) };
 }
 
+/** Returns the factor from this machine's seconds to the record's, given its times for the fixed work. */
+export function calibratedScale(calibrations: readonly number[]): number {
+  return REFERENCE_CALIBRATION_SECONDS / median(calibrations);
+}
+
 /** Returns the factor from this machine's seconds to the record's. Most files haven't changed, so their median ratio gives it. */
 function findScale(durations: Durations, files: readonly MeasuredFile[]): number | null {
   const measurable = files.filter(({ path, cpuSeconds }) => cpuSeconds > 0 && costOf(durations, path) >= 1);
@@ -71,7 +79,7 @@ function listOutgrown(durations: Durations, files: readonly MeasuredFile[], scal
   });
 }
 
-function listLongTests(files: readonly MeasuredFile[], scale: number): string[] {
+export function listLongTests(files: readonly MeasuredFile[], scale: number): string[] {
   const long = files
     .flatMap(({ path, tests }) => tests.map((test) => ({ ...test, path, seconds: test.cpuSeconds * scale })))
     .filter(({ seconds, hasReason }) => seconds > LONG_TEST_SECONDS && !hasReason)

@@ -19,13 +19,15 @@ const MEASURED_BEFORE = Symbol.for('zablab.measuredBefore');
 const isFirstInProcess = !(MEASURED_BEFORE in globalThis);
 Reflect.set(globalThis, MEASURED_BEFORE, true);
 
+/** Whichever file comes first loads the simulator for all the others. */
+const LOADING_SECONDS_MAX = 5;
+
 let fileStart = cpuSeconds();
 let testStart = fileStart;
 
 beforeAll(() => {
   testStart = cpuSeconds();
-  // Whichever file comes first loads the simulator for all the others.
-  if (isFirstInProcess) fileStart = testStart;
+  if (isFirstInProcess) fileStart = Math.min(testStart, fileStart + LOADING_SECONDS_MAX);
 });
 
 // A reading takes milliseconds, which is more than most quick tests do.
