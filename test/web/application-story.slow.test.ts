@@ -16,7 +16,7 @@ import { frameAt, runInfo } from '../../web/worker/frame.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, eventCount, forkBranchAt, type Session } from '../../web/worker/session.ts';
 import { scenarioWith } from '../programs/run-program.ts';
-import { everyNth, inFullRun, sampleWhere } from '../support/sample.ts';
+import { everyNth, sampleWhere } from '../support/sample.ts';
 import { longBecause } from '../support/long-test.ts';
 import { APPS, appText, play } from './play-application.ts';
 import { readStory } from './application-story.ts';
@@ -27,23 +27,19 @@ const WORK_QUEUE = readScenarioWithPrograms('docs/labs/05-fix-a-work-queue/publi
 
 // In CI, application-claims.slow.test.ts tries other applications.
 describe.for(sampleWhere(APPS, (name) => name === 'service-registry' || name === 'lock'))('%s', (name) => {
-  inFullRun(() => {
-    test('Story tells the start, one routine round, and each thing to try', async () => {
-      const calm = play(appText(name), 12);
-      const stories = runInfo(calm).tries.map(({ text, lines }) => {
-        const session = play(appText(name), 5, ...lines.map(({ verb, value }) => ({ [verb]: value })), 22);
-        expect(listFalseClaims(session)).toEqual([]);
-        return ['', text, ...readStory(session, 5)];
-      });
-      await expect(`${[...readStory(calm), ...stories.flat()].join('\n')}\n`).toMatchFileSnapshot(`application-stories/${name}.txt`);
+  test('Story tells the start, one routine round, and each thing to try', async () => {
+    const calm = play(appText(name), 12);
+    const stories = runInfo(calm).tries.map(({ text, lines }) => {
+      const session = play(appText(name), 5, ...lines.map(({ verb, value }) => ({ [verb]: value })), 22);
+      expect(listFalseClaims(session)).toEqual([]);
+      return ['', text, ...readStory(session, 5)];
     });
+    await expect(`${[...readStory(calm), ...stories.flat()].join('\n')}\n`).toMatchFileSnapshot(`application-stories/${name}.txt`);
   });
 });
 
-inFullRun(() => {
-  test('Story tells lab 5’s work queue', longBecause('the queue’s programs are busy for 12 simulated seconds'), async () => {
-    await expect(`${readStory(play(WORK_QUEUE, 12)).join('\n')}\n`).toMatchFileSnapshot('application-stories/work-queue.txt');
-  });
+test('Story tells lab 5’s work queue', longBecause('the queue’s programs are busy for 12 simulated seconds'), async () => {
+  await expect(`${readStory(play(WORK_QUEUE, 12)).join('\n')}\n`).toMatchFileSnapshot('application-stories/work-queue.txt');
 });
 
 test.for(everyNth([...APPS, 'work-queue'], 3, 2))(
