@@ -174,6 +174,7 @@ function matchEntry(entry: ServerLogEntry, source: LogSource | null, isProbe: bo
     isSyncing: source?.isSyncing ?? false,
     isProbe,
     isServer: source?.role === 'server',
+    isMember: source !== null && source.period !== null,
     release: source?.release ?? null,
     isRefusedByAll: source !== null && isRefusedByAll(source, entry.message),
     timeoutMs: source?.settings.get('timeout') ?? null,
@@ -241,7 +242,7 @@ function recordUnrecognized({ unrecognized, counts }: ParsedLogs, source: LogSou
 
 function recordRuleMatch(source: LogSource, match: RuleMatch, quote: LogQuote, text: string): void {
   const { sightings } = source;
-  const key = `${match.rule.id} ${sightings.size < SIGHTINGS_MAX ? (match.groups['sid'] ?? '') : ''}`;
+  const key = `${match.rule.id} ${match.reach} ${sightings.size < SIGHTINGS_MAX ? (match.groups['sid'] ?? '') : ''}`;
   const bursts = sightings.get(key) ?? [];
   addRuleMatch(bursts, { match, quote, text, stateKey: stateKeyOf(source) });
   sightings.set(key, bursts);

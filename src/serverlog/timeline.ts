@@ -69,7 +69,7 @@ export function sourceHostName({ origin, host }: LogSource): string | null {
 }
 
 /** Containers of one Compose project start within this time of each other. */
-const SIMULTANEOUS_START_MS = 10_000;
+export const SIMULTANEOUS_START_MS = 10_000;
 
 /** Whether two hosts use the same ID at the same time. A container that replaces another has a new name too, but runs later. */
 function haveConflictingIds(one: LogSource, other: LogSource): boolean {

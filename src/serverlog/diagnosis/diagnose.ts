@@ -1,60 +1,50 @@
 /** Ranks what the logs show, and picks the likely root cause. */
-import { joinWithAnd } from '../../base/english.ts';
 import { RULE_WEIGHTS } from '../rules/rule.ts';
-import { correctClockSkew, sourceHostName, type LoggedServer, type LogTimeline } from '../timeline.ts';
-import { type Finding } from './finding.ts';
-import { leaderLossFindings } from './leader-loss.ts';
+import type { LogTimeline } from '../timeline.ts';
+import { findEpisodes } from './episodes.ts';
+import type { Finding } from './finding.ts';
+import { findLeaderLosses, leaderLossFindings } from './leader-loss.ts';
+import { duplicateIdFindings, standaloneFindings } from './membership.ts';
+import { findOutage } from './outage.ts';
 import { ruleFindings } from './rule-findings.ts';
 
 export interface Diagnosis {
-  /** Null if nothing in the logs explains a failure. */
+  /** The cause of the outage, or else the outage itself. Without one, the most serious fault. Null if nothing in the logs explains a failure. */
   readonly rootCause: Finding | null;
   /** Everything else, most important first. */
   readonly others: readonly Finding[];
 }
 
 export function diagnose(timeline: LogTimeline): Diagnosis {
-  const combined = [...duplicateIdFindings(timeline.servers), ...leaderLossFindings(timeline)];
+  const { servers } = timeline;
+  const sightings = findEpisodes(servers);
+  const faults = sightings.flat().flatMap(({ bursts }) => bursts);
+  const losses = findLeaderLosses(timeline);
+  const sharedIds = duplicateIdFindings(servers);
+  const standalones = standaloneFindings(servers, faults);
+  const combined = [...sharedIds, ...standalones, ...leaderLossFindings(losses)];
+
   const explained = new Set(combined.flatMap(({ explains }) => explains ?? []));
-  const findings = [...combined, ...ruleFindings(timeline.servers).filter(({ id }) => !explained.has(id))];
-  findings.sort((a, b) => rankOf(a) - rankOf(b) || a.atMs - b.atMs);
-  const rootCause = findings.find(({ weight }) => weight !== 'symptom' && weight !== 'harmless') ?? null;
+  const unexplained = faults.filter(({ match }) => !explained.has(match.rule.id));
+  const { reports, causes } = findOutage(losses, unexplained);
+  const single = ruleFindings(sightings, new Set([...reports, ...causes])).filter(({ id }) => !explained.has(id));
+
+  // Servers that share an ID can cause any outage, but a standalone server can't bring down the others' leader.
+  const misconfigurations = losses.length > 0 ? sharedIds : [...sharedIds, ...standalones];
+  const causeIds = new Set([...misconfigurations.map(({ id }) => id), ...causes.map(({ match }) => match.rule.id)]);
+  const outageIds = new Set([...losses.map(({ finding }) => finding.id), ...reports.map(({ match }) => match.rule.id)]);
+  const findings = [...combined, ...single].sort(
+    (a, b) => rankOf(a) - rankOf(b) || Number(causeIds.has(b.id)) - Number(causeIds.has(a.id)) || a.atMs - b.atMs,
+  );
+
+  const rootCause =
+    findings.find(({ id }) => causeIds.has(id) || outageIds.has(id)) ??
+    findings.find(({ weight }) => weight !== 'symptom' && weight !== 'harmless') ??
+    null;
   return { rootCause, others: findings.filter((finding) => finding !== rootCause) };
 }
 
 /** A server that failed to start and later ran doesn't explain what's wrong now. */
 function rankOf({ weight, isOver }: Finding): number {
   return weight === 'fatal' && isOver ? RULE_WEIGHTS.indexOf('likely') - 0.5 : RULE_WEIGHTS.indexOf(weight);
-}
-
-function duplicateIdFindings(servers: readonly LoggedServer[]): Finding[] {
-  return [...new Set(servers.flatMap(({ sid }) => sid ?? []))].flatMap((id): Finding[] => {
-    const rivals = servers.filter(({ sid }) => sid === id);
-    if (rivals.length < 2) return [];
-    const evidence = rivals.map(({ name, sources, aheadMs }) => {
-      const [host = name] = sources.flatMap((source) => sourceHostName(source) ?? []);
-      const quotes = sources
-        .flatMap(({ introduction }) => (introduction === null ? [] : [correctClockSkew(introduction, aheadMs)]))
-        .slice(0, 1);
-      return { server: name, text: `${host} runs as myid ${id}.`, quotes, host };
-    });
-    return [
-      {
-        id: 'shared-myid',
-        weight: 'fatal',
-        title: `${joinWithAnd(evidence.map(({ host }) => host))} ${rivals.length === 2 ? 'both' : 'all'} have myid ${id}`,
-        summary: 'Each server in an ensemble needs its own ID. If these logs come from different ensembles, read them separately.',
-        evidence: evidence.map(({ server, text, quotes }) => ({ server, text, quotes })),
-        steps: [
-          'Give each server the ID from its own server.N line. In Docker, set ZOO_MY_ID. An existing myid file takes precedence, so check the volumes too.',
-        ],
-        scenario: null,
-        bug: null,
-        count: rivals.length,
-        atMs: Math.min(...rivals.map(({ firstMs }) => firstMs)),
-        isOver: false,
-        explains: ['peer-refuses', 'peer-unreachable', 'own-id-calls'],
-      },
-    ];
-  });
 }

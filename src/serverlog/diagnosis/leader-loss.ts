@@ -6,7 +6,7 @@ import { syncLimitMs } from '../states.ts';
 import { correctClockSkew, lastIndexAtOrBefore, periodAt, type LoggedServer, type LogTimeline } from '../timeline.ts';
 import { roughDurationText, type Evidence, type Finding } from './finding.ts';
 
-interface LeaderLoss {
+export interface LeaderLoss {
   readonly leader: LoggedServer;
   readonly atMs: number;
   /** The first entry in which each follower reports the loss. */
@@ -34,9 +34,14 @@ const EVENTS_AFTER = 2000;
 /** Only the latest losses are examined, which keeps the work linear. */
 const LOSSES_MAX = 200;
 
-/** One finding for each way in which a leader was lost, about the latest time that it happened. */
-export function leaderLossFindings({ events, servers }: LogTimeline): Finding[] {
-  const found = new Map<string, Finding>();
+export interface DiagnosedLoss extends LeaderLoss {
+  readonly finding: Finding;
+}
+
+/** Returns the losses for which the logs show what happened to the leader, in order. */
+export function findLeaderLosses({ events: all, servers }: LogTimeline): DiagnosedLoss[] {
+  const events = all.filter(isAboutServers);
+  const losses: DiagnosedLoss[] = [];
   let untilMs = -Infinity;
   const starts = events.flatMap((event, i) => (LOSS_REPORT_RULE_IDS.includes(event.match?.rule.id ?? '') ? [{ event, i }] : []));
   for (const { event, i } of starts.slice(-LOSSES_MAX)) {
@@ -52,10 +57,23 @@ export function leaderLossFindings({ events, servers }: LogTimeline): Finding[] 
     const loss = { leader, atMs: event.atMs, reports, after, takeover: after.find(({ pattern }) => pattern?.shows === 'established') };
     const finding = stoppedLeaderFinding(loss) ?? pausedLeaderFinding(loss, servers) ?? partitionedLeaderFinding(loss);
     if (finding === null) continue;
-    found.set(finding.id, { ...finding, count: (found.get(finding.id)?.count ?? 0) + 1 });
+    losses.push({ ...loss, finding });
     untilMs = Math.max(event.atMs + SAME_LOSS_WINDOW_MS, loss.takeover?.atMs ?? 0);
   }
+  return losses;
+}
+
+/** One finding for each way in which a leader was lost, about the latest time that it happened. */
+export function leaderLossFindings(losses: readonly DiagnosedLoss[]): Finding[] {
+  const found = new Map<string, Finding>();
+  for (const { finding } of losses) found.set(finding.id, { ...finding, count: (found.get(finding.id)?.count ?? 0) + 1 });
   return [...found.values()];
+}
+
+/** Busy clients would otherwise push the evidence out of the events that are examined. */
+function isAboutServers({ match, pattern }: LogEvent): boolean {
+  if (match !== null) return match.reach === 'server' || match.rule.id === 'session-timed-out';
+  return pattern !== null && pattern.isRoutine !== true && pattern.isClient !== true;
 }
 
 /** The server that most recently became the leader, among those that were still leading shortly before the report. */

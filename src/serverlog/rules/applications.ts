@@ -19,7 +19,7 @@ export const APPLICATION_RULES: readonly LogRule[] = [
     id: 'application-session-expired',
     weight: 'weak',
     isInfo: true,
-    endsSession: true,
+    ends: 'session',
     when: /Coordination::Exception: Session expired|ZooKeeper session has (?:been )?expired|zk: session has been expired|received expired from ZooKeeper|previous ZooKeeper session was expired|kazoo\.exceptions\.SessionExpiredError|zookeeper state changed \(Expired\)/,
     title: '{who} reports that its ZooKeeper session has expired',
     why: "This is the application's own message, which doesn't say why. Some applications give up a session as soon as they lose their connection.",

@@ -59,6 +59,7 @@ export const CLIENT_RULES: readonly LogRule[] = [
   {
     id: 'bad-connect-string',
     weight: 'cause',
+    reach: 'request',
     when: /A HostProvider may not be empty|Path must (?:start with|not end with) \/ character|Invalid path string/,
     title: '{who} is given an invalid path or connect string',
     steps: ['Check both. A connect string looks like host1:2181,host2:2181/chroot, and a path starts with a slash.'],
@@ -66,6 +67,7 @@ export const CLIENT_RULES: readonly LogRule[] = [
   {
     id: 'ensemble-down',
     weight: 'likely',
+    reach: 'ensemble',
     canPass: true,
     isInfo: true,
     when: REFUSED,
@@ -113,6 +115,7 @@ export const CLIENT_RULES: readonly LogRule[] = [
   {
     id: 'client-paused',
     weight: 'cause',
+    isStall: true,
     isInfo: true,
     when: SILENCE,
     only: ({ ms }, { timeoutMs }) => timeoutMs !== null && Number(ms) > timeoutMs * 1.5,
@@ -135,7 +138,7 @@ export const CLIENT_RULES: readonly LogRule[] = [
   {
     id: 'session-abandoned',
     weight: 'weak',
-    endsSession: true,
+    ends: 'session',
     when: /Injecting a session expiration/,
     explains: ['session-expired'],
     title: '{who} abandons its session because Curator has had no connection for a whole session timeout',
@@ -144,7 +147,7 @@ export const CLIENT_RULES: readonly LogRule[] = [
   },
   {
     id: 'session-expired',
-    endsSession: true,
+    ends: 'session',
     explains: ['application-session-expired'],
     weight: 'weak',
     isInfo: true,

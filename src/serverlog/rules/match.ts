@@ -6,7 +6,7 @@ import { QUORUM_RULES } from './quorum.ts';
 import { REQUEST_RULES } from './requests.ts';
 import { RESOURCE_RULES } from './resources.ts';
 import { ROUTINE_RULE } from './routine.ts';
-import type { CaptureGroups, LogRule, RuleContext } from './rule.ts';
+import type { CaptureGroups, LogRule, Reach, RuleContext } from './rule.ts';
 import { SECURITY_RULES } from './security.ts';
 import { STARTUP_RULES } from './startup.ts';
 import { STORAGE_RULES } from './storage.ts';
@@ -23,6 +23,7 @@ const ANY_INFO = new RegExp(INFO_RULES.map(({ when }) => when.source.replaceAll(
 export interface RuleMatch {
   readonly rule: LogRule;
   readonly groups: CaptureGroups;
+  readonly reach: Reach;
 }
 
 export interface RuleInput {
@@ -51,9 +52,20 @@ export function findMatchingRule({ level, message, context, exceptions, frames }
     const also = found === null || rule.and === undefined ? found : rule.and.exec(all);
     if (found === null || also === null) continue;
     const groups = { ...rule.details?.exec(all)?.groups, ...also.groups, ...found.groups };
-    if (rule.only?.(groups, situation) !== false) return { rule, groups: { ...groups, ...rule.derive?.(groups, situation) } };
+    if (rule.only?.(groups, situation) === false) continue;
+    return { rule, groups: { ...groups, ...rule.derive?.(groups, situation) }, reach: reachOf(rule, all) };
   }
   return null;
+}
+
+const CONNECTION_RULES = new Set([...REQUEST_RULES, ...CLIENT_SIDE_RULES]);
+/** The same TLS and SASL errors occur with clients and between servers, so only the thread, logger, or stack tells them apart. */
+const SERVER_ITSELF = /Quorum(?:Cnx|Connection|Peer|Auth)|Learner|ServerMain|exiting abnormally/;
+
+function reachOf(rule: LogRule, entry: string): Reach {
+  if (rule.reach !== undefined) return rule.reach;
+  if (SECURITY_RULES.includes(rule)) return SERVER_ITSELF.test(entry) ? 'server' : 'connection';
+  return CONNECTION_RULES.has(rule) ? 'connection' : 'server';
 }
 
 /** Words of Java or the operating system, which any program may log. */
@@ -84,6 +96,7 @@ const EMPTY_CONTEXT: RuleContext = {
   timeoutMs: null,
   syncLimitMs: null,
   isServer: false,
+  isMember: false,
   release: null,
   isRefusedByAll: false,
 };

@@ -33,6 +33,7 @@ const election: readonly LogRule[] = [
   {
     id: 'stranger-at-election-port',
     weight: 'weak',
+    reach: 'connection',
     when: /(?:Connection broken for id|Invalid server id:|unrecognized protocol version|Exception when using channel: for id) (?<id>-?\d+)/,
     only: ({ id = '' }) => !isServerId(id),
     derive: identifyCaller,
@@ -157,9 +158,9 @@ const election: readonly LogRule[] = [
     isInfo: true,
     when: /^Notification time out: (?<ms>\d+)/,
     only: ({ ms }) => Number(ms) >= 25_600,
-    title: '{who} is stuck in an election because it receives no votes',
-    why: 'Its notification timeout has grown to {ms} ms, so it has been out of contact with a majority for a while.',
-    steps: ['Check that the other servers are running, and that the election ports are reachable in both directions.'],
+    title: '{who} is stuck in an election',
+    why: 'Its notification timeout has grown to {ms} ms, so it has gone a long time without a majority that agrees on a leader.',
+    steps: ['Check that it can reach a majority. Those servers must be running, and the election ports must be open in both directions.'],
   },
   {
     id: 'election-stalled',
@@ -240,6 +241,7 @@ const following: readonly LogRule[] = [
   {
     id: 'leader-silent',
     weight: 'weak',
+    ends: 'following',
     when: /Read timed out/,
     and: FOLLOWING,
     title: '{who} loses its leader, which stopped responding',
@@ -250,6 +252,7 @@ const following: readonly LogRule[] = [
   {
     id: 'leader-closed',
     weight: 'symptom',
+    ends: 'following',
     when: /EOFException/,
     and: FOLLOWING,
     title: '{who} loses its leader, which closed the connection',
@@ -259,6 +262,7 @@ const following: readonly LogRule[] = [
   {
     id: 'leader-reset',
     weight: 'symptom',
+    ends: 'following',
     when: /Connection reset|Broken pipe|connection abort/,
     and: FOLLOWING,
     title: '{who} loses its leader because the connection was reset',
@@ -320,6 +324,7 @@ const leading: readonly LogRule[] = [
   {
     id: 'quorum-lost',
     weight: 'weak',
+    ends: 'quorum',
     isInfo: true,
     when: /Not sufficient followers synced|reason: Only \d+ followers, need/,
     title: '{who} steps down because it has lost its quorum',
@@ -356,6 +361,7 @@ const leading: readonly LogRule[] = [
   {
     id: 'follower-slow',
     weight: 'likely',
+    ends: 'following',
     when: /Closing connection to peer due to transaction timeout|LearnerHandler is too far behind/,
     title: "{who} drops a follower that doesn't acknowledge proposals in time",
     steps: ["Check that follower's disk and GC pauses."],
@@ -380,6 +386,7 @@ const leading: readonly LogRule[] = [
   {
     id: 'follower-silent',
     weight: 'weak',
+    ends: 'following',
     when: /Read timed out/,
     and: LEARNER,
     title: '{who} loses a follower that stopped responding',
@@ -397,6 +404,7 @@ const leading: readonly LogRule[] = [
   {
     id: 'reconfig-disabled',
     weight: 'likely',
+    reach: 'request',
     when: /reconfig feature is disabled|KeeperErrorCode = Reconfig is disabled/,
     title: 'A reconfig request fails because reconfiguration is disabled',
     steps: ['Set reconfigEnabled=true on every server.'],

@@ -1,9 +1,10 @@
 /** What a server logs about its clients. */
-import { guessProtocolFromLength, type LogRule } from './rule.ts';
+import { guessProtocolFromLength, JOIN_ADVICE, type LogRule } from './rule.ts';
 
 const LENGTH = /Len error\.? (?:A message from (?<address>\S+) with advertised length of )?(?<length>-?\d+)/;
 const REFUSAL =
   /Refusing session(?:\(\w+\))? request for client (?<address>\S+) as it has seen zxid (?<seen>0x\w+) our last zxid is (?<zxid>0x\w+)/;
+const IN_EPOCH_ZERO = /^0x[\da-f]{1,8}$/;
 
 export const REQUEST_RULES: readonly LogRule[] = [
   {
@@ -45,6 +46,7 @@ export const REQUEST_RULES: readonly LogRule[] = [
   {
     id: 'not-serving',
     weight: 'weak',
+    reach: 'server',
     canPass: true,
     when: /ZooKeeperServer not running|ZK down|not currently serving requests/,
     title: "{who} turns clients away because it isn't in a quorum",
@@ -61,6 +63,18 @@ export const REQUEST_RULES: readonly LogRule[] = [
     only: ({ seen = '', zxid = '' }) => /^0x\w+0{8}$/.test(seen) && zxid.length > 10,
     title: '{who} sends {address} to another server because the client has seen {seen} and this server is at {zxid}',
     why: 'A zxid with counter 0 marks a new epoch that has no writes yet. The refusals end with the next write.',
+  },
+  {
+    id: 'standalone-refusal',
+    weight: 'likely',
+    reach: 'ensemble',
+    isInfo: true,
+    when: REFUSAL,
+    // A server without any data is at 0x0 in either mode, so then only the client's zxid tells.
+    only: ({ seen = '', zxid = '' }, { isMember }) => !isMember && IN_EPOCH_ZERO.test(zxid === '0x0' ? seen : zxid),
+    title: 'The servers may not form an ensemble: {who} is at {zxid} and refuses {address}, which has seen {seen}',
+    why: "Only a standalone server writes zxids with epoch 0. Either the client moves between servers that each have their own data, or a single server's data was reset.",
+    steps: [JOIN_ADVICE, 'If there is only one server, restart the client. Also check that dataDir is on persistent storage.'],
   },
   {
     id: 'client-ahead',
@@ -84,6 +98,7 @@ export const REQUEST_RULES: readonly LogRule[] = [
   {
     id: 'session-timed-out',
     weight: 'weak',
+    ends: 'session',
     isInfo: true,
     when: /^Expiring session (?<session>\w+), timeout of (?<ms>\d+) ?ms exceeded/,
     title: '{who} expires session {session} after {ms} ms without a heartbeat',
@@ -94,6 +109,7 @@ export const REQUEST_RULES: readonly LogRule[] = [
   {
     id: 'quota-exceeded',
     weight: 'weak',
+    reach: 'request',
     when: /Quota exceeded: (?<path>\S+)|KeeperErrorCode = Quota has exceeded/,
     title: 'A quota is exceeded[[ on {path}]]',
     why: 'A soft quota only logs this warning, but a hard quota rejects the write.',

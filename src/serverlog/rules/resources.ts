@@ -103,6 +103,7 @@ export const RESOURCE_RULES: readonly LogRule[] = [
   {
     id: 'jvm-pause',
     weight: 'likely',
+    isStall: true,
     isInfo: true,
     when: /Detected pause in JVM or host machine \(eg GC\): pause of approximately (?<ms>\d+) ?ms/,
     title: '{who} was paused for {ms} ms',

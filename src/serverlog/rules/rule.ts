@@ -1,7 +1,7 @@
 /** A rule explains one kind of log entry. */
 
 /**
- * How well a match explains an incident, best first. Only the first four can be the root cause.
+ * How well a match explains an incident, best first. A `symptom` is the root cause only if it is the outage itself.
  * - `fatal`: the process can't start or continue.
  * - `cause`: a definite fault.
  * - `likely`: something failed, and the entry narrows down why.
@@ -11,6 +11,15 @@
  */
 export const RULE_WEIGHTS = ['fatal', 'cause', 'likely', 'weak', 'symptom', 'harmless'] as const;
 export type RuleWeight = (typeof RULE_WEIGHTS)[number];
+
+/**
+ * How far the harm of an entry reaches.
+ * - `request`: one request fails, and the caller stays connected.
+ * - `connection`: one caller can't connect or stay connected, which may cost it its session.
+ * - `server`: the process that logs it may stop working, or drop out of the quorum.
+ * - `ensemble`: the servers as a whole don't work, whoever logs it.
+ */
+export type Reach = 'request' | 'connection' | 'server' | 'ensemble';
 
 /** What the same log has shown before the entry. */
 export interface RuleContext {
@@ -24,6 +33,8 @@ export interface RuleContext {
   /** tickTime × syncLimit; null if the log doesn't say. */
   readonly syncLimitMs: number | null;
   readonly isServer: boolean;
+  /** Whether the server has taken part in an election since it started. */
+  readonly isMember: boolean;
   /** The ZooKeeper release that the log names; null if it names none. */
   readonly release: string | null;
   /** Whether a client that once had a session has since been refused by each of several servers, and by nothing else. */
@@ -39,6 +50,8 @@ export type CaptureGroups = Readonly<Record<string, string | undefined>>;
 export interface LogRule {
   readonly id: string;
   readonly weight: RuleWeight;
+  /** Needed only if it differs from that of the other rules in the file, which `reachOf` in match.ts gives. */
+  readonly reach?: Reach;
   /** Must match the message or its exceptions, which are on separate lines. */
   readonly when: RegExp;
   /** Must also match. It additionally sees the thread, the logger, and the stack frames. */
@@ -53,8 +66,10 @@ export interface LogRule {
   readonly canPass?: boolean;
   /** Rules whose entries, in the same log and at about the same time, only repeat this problem or follow from it. */
   readonly explains?: readonly string[];
-  /** Whether the entry shows that a client has lost its session. */
-  readonly endsSession?: boolean;
+  /** The outage that the entry reports: a leader has lost its quorum, a follower and its leader have parted, or a session is gone. */
+  readonly ends?: 'quorum' | 'following' | 'session';
+  /** Whether the entry is logged after a stall, whose length is the group `ms`. */
+  readonly isStall?: boolean;
   /** Empty if the entry isn't worth showing. */
   readonly title: string;
   readonly why?: string;
@@ -67,6 +82,9 @@ export interface LogRule {
 
 export const RESYNC_ADVICE =
   'Resynchronize the server from the leader. If the other servers have a quorum, stop this one, move its version-2 directories aside (keep myid), and start it again. Otherwise, first back up those directories and run `zablab inspect` on them.';
+
+export const JOIN_ADVICE =
+  'Give every server the same server.N lines (ZOO_SERVERS in Docker). `srvr` should then report leader or follower, not standalone. Their data has diverged, so back it up and choose which copy to keep first.';
 
 /** Names the protocol whose first four bytes ZooKeeper has read as a length; undefined if the number could be a real length. */
 export function guessProtocolFromLength(length: number): string | undefined {

@@ -15,6 +15,7 @@ export const SECURITY_RULES: readonly LogRule[] = [
   {
     id: 'tls-needs-netty',
     weight: 'fatal',
+    reach: 'server',
     when: /SSL (?:isn't supported|is unsupported) in NIOServerCnxn/,
     title: "{who} has a secure client port, but its connection factory doesn't support TLS",
     steps: ['Set serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory.'],
@@ -143,6 +144,7 @@ export const SECURITY_RULES: readonly LogRule[] = [
   {
     id: 'jaas-section-optional',
     weight: 'weak',
+    reach: 'request',
     canPass: true,
     when: /SASL configuration failed[^]*Will continue connection/,
     title: "{who} can't log in with its JAAS configuration and continues without SASL",
@@ -161,6 +163,7 @@ export const SECURITY_RULES: readonly LogRule[] = [
   {
     id: 'quorum-sasl',
     weight: 'cause',
+    reach: 'server',
     when: /not trying to authenticate and authentication is required|Authentication failed against server addr|failed to authenticate quorum learner|Failed to authenticate using SASL|is not authorized to connect/,
     title: '{who} fails SASL authentication with another server',
     steps: ['Compare the quorum.auth.* settings and JAAS files on all servers.'],
@@ -189,6 +192,7 @@ export const SECURITY_RULES: readonly LogRule[] = [
   {
     id: 'no-auth',
     weight: 'likely',
+    reach: 'request',
     when: /KeeperErrorCode = NoAuth(?: for (?<path>\S+))?/,
     title: "A znode's ACL denies a request[[ for {path}]]",
     steps: [
@@ -199,6 +203,7 @@ export const SECURITY_RULES: readonly LogRule[] = [
   {
     id: 'invalid-acl',
     weight: 'likely',
+    reach: 'request',
     when: /KeeperErrorCode = InvalidACL(?: for (?<path>\S+))?/,
     title: 'The server rejects an ACL[[ for {path}]]',
     why: 'The usual reason is an "auth" ACL from a client that hasn\'t authenticated.',

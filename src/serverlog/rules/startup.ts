@@ -74,6 +74,17 @@ export const STARTUP_RULES: readonly LogRule[] = [
     steps: ['Correct the value. A comment on the same line counts as part of the value. `zablab serve --check zoo.cfg` tests the file.'],
   },
   {
+    id: 'admin-server-skipped',
+    weight: 'weak',
+    reach: 'request',
+    // QuorumPeer logs this and goes on. A standalone server logs "Unable to start AdminServer" and exits.
+    when: /^Problem starting AdminServer(?! on address)/,
+    details: /port (?<port>\d+)[^]*Address (?:already )?in use/,
+    title: '{who} runs without its AdminServer[[ because port {port} is already in use]]',
+    why: 'A member of an ensemble works without it, but health checks that use it will fail.',
+    steps: ['Move or disable the AdminServer. Check admin.serverAddress and admin.serverPort, or set admin.enableServer=false.'],
+  },
+  {
     id: 'admin-port-in-use',
     weight: 'fatal',
     when: IN_USE,

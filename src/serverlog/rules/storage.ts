@@ -175,6 +175,7 @@ export const STORAGE_RULES: readonly LogRule[] = [
   {
     id: 'fsync-stall',
     weight: 'cause',
+    isStall: true,
     when: /fsync-ing the write ahead log in \S+ took (?<ms>\d+) ?ms/,
     only: ({ ms }, { syncLimitMs }) => Number(ms) >= (syncLimitMs ?? 10_000),
     title: "{who}'s disk stalled: an fsync took {ms} ms",
@@ -184,6 +185,7 @@ export const STORAGE_RULES: readonly LogRule[] = [
   {
     id: 'fsync-slow',
     weight: 'likely',
+    isStall: true,
     when: /fsync-ing the write ahead log in \S+ took (?<ms>\d+) ?ms/,
     title: "{who}'s disk is slow: an fsync took {ms} ms",
     why: 'Every write waits for an fsync.',

@@ -1,0 +1,124 @@
+/** Finds the widest outage in the logs, and the faults that could have caused it, by how far their harm reaches and when they happened. */
+import { syncLimitMs } from '../states.ts';
+import { periodAt, type LoggedServer } from '../timeline.ts';
+import { isOver, recoveryMs, TRANSIENT_MS_MAX, type Fault } from './episodes.ts';
+import type { DiagnosedLoss } from './leader-loss.ts';
+
+export interface Outage {
+  /** The entries that show the outage, apart from those in a diagnosed loss of the leader. */
+  readonly reports: readonly Fault[];
+  readonly causes: readonly Fault[];
+}
+
+/** When something was found to be gone, at first and at last, and how long it had to be silent for that. */
+interface Detection {
+  readonly firstMs: number;
+  readonly lastMs: number;
+  readonly timeoutMs: number;
+}
+
+/** For a log that names no timeout. It's tickTime × syncLimit in the sample configuration. */
+const DEFAULT_TIMEOUT_MS = 10_000;
+/** A server leaves its role within this time of an error that it can't work with. */
+const REACTION_MS = 1000;
+
+/** Looks for a lost leader, or else a server that's out of the quorum, or else an ended session. */
+export function findOutage(losses: readonly DiagnosedLoss[], all: readonly Fault[]): Outage {
+  const faults = all.filter(({ match: { rule } }) => rule.weight !== 'symptom' && rule.weight !== 'harmless');
+  const stalls = faults.filter(({ match }) => match.rule.isStall === true);
+  const failures = faults.filter(takesServerOut);
+  const suspects = [...stalls, ...failures].filter(({ server }) => server.role !== 'client');
+
+  const stepDowns = all.filter(({ match }) => match.rule.ends === 'quorum');
+  if (losses.length > 0 || stepDowns.length > 0) {
+    const isCause = (fault: Fault): boolean =>
+      losses.some((loss) => couldCostLeader(fault, loss)) || stepDowns.some((report) => couldLeadTo(fault, report));
+    return { reports: stepDowns, causes: suspects.filter(isCause) };
+  }
+
+  const partings = all.filter(({ match }) => match.rule.ends === 'following');
+  if (failures.length > 0 || partings.length > 0) {
+    const isCause = (stall: Fault): boolean => partings.some((report) => areLinked(stall, report) && couldLeadTo(stall, report));
+    return { reports: [...failures, ...partings], causes: stalls.filter(isCause) };
+  }
+
+  const sessionEnds = faults.filter(({ match }) => match.rule.ends === 'session');
+  const isCause = (fault: Fault): boolean => sessionEnds.some((report) => reachesSession(fault, report) && couldLeadTo(fault, report));
+  return { reports: sessionEnds, causes: faults.filter(isCause) };
+}
+
+/** Whether the fault kept a server from working in the ensemble. One that the server outlived didn't. */
+function takesServerOut(fault: Fault): boolean {
+  const { match, server, lastMs, recoveries } = fault;
+  const { rule, reach } = match;
+  if (reach === 'ensemble') return true;
+  if (reach !== 'server' || server.role === 'client' || rule.isStall === true || rule.ends === 'quorum') return false;
+  if (rule.canPass === true || rule.ends === 'following') return true;
+
+  const isFatal = rule.weight === 'fatal';
+  const period = periodAt(server, lastMs);
+  const hasRole = period !== undefined && period.state !== 'looking' && lastMs <= period.toMs;
+  const hadWorked = recoveries.some((atMs) => atMs < lastMs);
+  if (!hasRole) return !isOver(fault) || (isFatal && hadWorked);
+
+  // A process can take a while to die.
+  const leavesRole = period.toMs < server.lastMs && period.toMs - lastMs <= (isFatal ? DEFAULT_TIMEOUT_MS : REACTION_MS);
+  return leavesRole || (isFatal && !isOver(fault));
+}
+
+/** The logs show what happened to this leader, so only its own death or stall can be behind it. */
+function couldCostLeader(fault: Fault, { leader, atMs, takeover, finding }: DiagnosedLoss): boolean {
+  const { server, match, firstMs } = fault;
+  const detection = { firstMs: atMs, lastMs: atMs, timeoutMs: timeoutOf(leader) };
+  if (match.rule.isStall === true) return server === leader && finding.id !== 'leader-stopped' && fillsTimeout(fault, detection);
+  if (match.rule.weight !== 'fatal') return false;
+
+  // If no election ends the outage, any server that's down may be the reason.
+  const untilMs = takeover?.atMs ?? Infinity;
+  if (untilMs - atMs > TRANSIENT_MS_MAX) return firstMs < untilMs && lastsUntil(fault, detection);
+
+  // A leader that froze can say why only once it resumes.
+  const lastWordMs = (finding.silence?.toMs ?? atMs) + REACTION_MS;
+  return server === leader && firstMs <= lastWordMs && lastsUntil(fault, detection);
+}
+
+/** Whether the fault happened at the right time to cause what the report shows. */
+function couldLeadTo(fault: Fault, report: Fault): boolean {
+  const { firstMs, lastMs, match, server } = report;
+  const detection = { firstMs, lastMs, timeoutMs: Number(match.groups['ms'] ?? timeoutOf(server)) };
+  if (fault.match.rule.isStall === true) return fillsTimeout(fault, detection);
+
+  // A dead peer is noticed only in the election that follows. A weak entry at that point is just another consequence.
+  const untilMs = fault.match.rule.weight === 'weak' ? lastMs : recoveryMs(report);
+  return fault.firstMs <= untilMs && lastsUntil(fault, detection);
+}
+
+function lastsUntil(fault: Fault, { firstMs, timeoutMs }: Detection): boolean {
+  return fault.lastMs >= firstMs - timeoutMs || recoveryMs(fault) >= firstMs;
+}
+
+/** Heartbeats are sent several times per timeout, so a stall has to cover most of one to make it run out. */
+function fillsTimeout({ quote, match }: Fault, { firstMs, lastMs, timeoutMs }: Detection): boolean {
+  const stalledSinceMs = quote.atMs - Number(match.groups['ms']);
+  return Math.min(quote.atMs, lastMs) - Math.max(stalledSinceMs, firstMs - timeoutMs) > timeoutMs / 2;
+}
+
+/** Clients, and followers among themselves, play no part in the connection between a follower and its leader. */
+function areLinked(stall: Fault, { server, firstMs }: Fault): boolean {
+  if (stall.server.role === 'client') return false;
+  const mayLead = (each: LoggedServer): boolean => (periodAt(each, firstMs)?.state ?? 'leading') === 'leading';
+  return stall.server === server || mayLead(stall.server) || mayLead(server);
+}
+
+/** A stalled process or a dead client may end any session, but a failed connection only its own. */
+function reachesSession({ match: { rule, reach }, server, session }: Fault, report: Fault): boolean {
+  if (reach === 'request' || rule.ends === 'session') return false;
+  if (session !== null && session === report.session) return true;
+  if (server.role === 'server') return rule.isStall === true;
+  return server === report.server || (reach === 'server' && (rule.isStall === true || rule.weight === 'fatal'));
+}
+
+/** Returns a client's session timeout, or the time for which a server waits for its peers. */
+function timeoutOf({ sources }: LoggedServer): number {
+  return sources.flatMap(({ settings }) => settings.get('timeout') ?? syncLimitMs(settings) ?? []).at(-1) ?? DEFAULT_TIMEOUT_MS;
+}

@@ -1,0 +1,202 @@
+// The root cause must explain the outage: an entry that couldn't have caused it changes nothing, and one that could have takes its place.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { formatReportAsMarkdown } from '../../src/serverlog/markdown.ts';
+import { APPLICATION_RULES } from '../../src/serverlog/rules/applications.ts';
+import { CLIENT_RULES } from '../../src/serverlog/rules/client.ts';
+import { LOG_RULES } from '../../src/serverlog/rules/match.ts';
+import { REQUEST_RULES } from '../../src/serverlog/rules/requests.ts';
+import { SECURITY_RULES } from '../../src/serverlog/rules/security.ts';
+import { incidentViewModel } from '../../src/view/incident.ts';
+import { inFullRun, repeats } from '../support/sample.ts';
+import { CLIENT_ENTRIES, SERVER_ENTRIES } from './harmless-entries.ts';
+import { logLine, reportOn, SAMPLES } from './read.ts';
+
+const ENTRIES = { ...SERVER_ENTRIES, ...CLIENT_ENTRIES };
+const INCIDENTS = readdirSync(`${SAMPLES}incidents`)
+  .map((file) => file.replace('.txt.gz', ''))
+  .filter((name) => name !== 'start');
+
+const incident = (name: string): string => gunzipSync(readFileSync(`${SAMPLES}incidents/${name}.txt.gz`)).toString();
+const causeOf = (...logs: string[]): string | undefined => reportOn(logs).rootCause?.id;
+
+const clientLine = (time: string, message: string): string => `${time} WARN org.apache.zookeeper.ClientCnxn - ${message}\n`;
+const connects = (time: string, session = '0x7a'): string =>
+  clientLine(time, `Session establishment complete on server k1/192.0.2.1:2181, session id = ${session}, negotiated timeout = 6000`);
+
+/** Adds the entries to each server's log, after the entry at this share of its length, and to the log of a client that has just connected. */
+function addEntries(log: string, ids: readonly string[], share: number): string[] {
+  const entries = log.split(/^(?=\S+ +\| \d{4}-\d\d-\d\d )/m);
+  const ofServers = ids.flatMap((id) => SERVER_ENTRIES[id] ?? []);
+  let time = '';
+  for (const prefix of new Set(entries.map((entry) => entry.slice(0, entry.indexOf('| ') + 2)))) {
+    const own = entries.flatMap((entry, i) => (entry.startsWith(prefix) ? [i] : []));
+    const at = own[Math.floor(share * (own.length - 1))]!;
+    time = entries[at]!.slice(prefix.length, prefix.length + 23);
+    for (const message of ofServers)
+      entries[at] += `${prefix}${time} - WARN  [NIOWorkerThread-1:NIOServerCnxn@1] - ${message.replaceAll('\n', `\n${prefix}`)}\n`;
+  }
+  const ofClient = ids.flatMap((id) => CLIENT_ENTRIES[id] ?? []).map((message) => clientLine(time, message));
+  return [entries.join(''), connects(time) + ofClient.join('')];
+}
+
+test('every rule whose harm reaches one caller has an entry, which it matches', () => {
+  const byDefault = [...REQUEST_RULES, ...SECURITY_RULES, ...CLIENT_RULES, ...APPLICATION_RULES];
+  const rules = LOG_RULES.filter((rule) =>
+    rule.reach === undefined ? byDefault.includes(rule) : rule.reach === 'request' || rule.reach === 'connection',
+  );
+  expect(rules.filter(({ id, ends }) => ends === undefined && !(id in ENTRIES)).map(({ id }) => id)).toEqual([]);
+
+  const start = `zk1  | ${logLine(0, 1, 'INFO', 'LOOKING')}`;
+  const isMatched = (id: string): boolean => reportOn(addEntries(start, [id], 0)).events.some(({ match }) => match?.rule.id === id);
+  expect(Object.keys(ENTRIES).filter((id) => !isMatched(id))).toEqual([]);
+});
+
+describe.for(INCIDENTS)('the root cause of %s', (name) => {
+  const log = incident(name);
+  const verdictOf = (logs: readonly string[]) => {
+    const { id, evidence } = incidentViewModel(reportOn(logs)).rootCause!;
+    return { id, servers: evidence.map(({ server }) => server) };
+  };
+
+  test('stays when all harmless entries are added, early, in the middle, or anywhere else', () => {
+    const verdict = verdictOf([log]);
+    fc.assert(
+      fc.property(fc.integer({ min: 0, max: 100 }), (percent) => {
+        expect(verdictOf(addEntries(log, Object.keys(ENTRIES), percent / 100))).toEqual(verdict);
+      }),
+      { numRuns: repeats(100, 3), examples: [[5], [50]] },
+    );
+  });
+
+  inFullRun(() => {
+    test('stays when any one harmless entry is added', () => {
+      const { id } = verdictOf([log]);
+      const changesIt = (entry: string): boolean => [0.05, 0.5].some((share) => verdictOf(addEntries(log, [entry], share)).id !== id);
+      expect(Object.keys(ENTRIES).filter(changesIt)).toEqual([]);
+    });
+  });
+});
+
+const warn = (seconds: number, sid: number, message: string): string => logLine(seconds, sid, 'WARN', message);
+const info = (seconds: number, sid: number, message: string): string => logLine(seconds, sid, 'INFO', message);
+const fsync = (seconds: number, sid: number, ms: number): string =>
+  warn(seconds, sid, `fsync-ing the write ahead log in SyncThread:${sid} took ${ms}ms`);
+const heapFull = (seconds: number, sid: number): string => warn(seconds, sid, 'Failed\njava.lang.OutOfMemoryError: Java heap space');
+const leads = (seconds: number, sid: number): string =>
+  info(seconds, sid, 'LEADING') +
+  info(seconds, sid, 'Have quorum of supporters, sids: [[1, 2]]; starting up and setting last processed zxid: 0x100000000');
+const follows = (seconds: number, sid: number): string =>
+  info(seconds, sid, 'FOLLOWING') + info(seconds, sid, 'Learner received UPTODATE message');
+const losesLeader = (seconds: number, sid: number, exception = 'java.io.EOFException'): string =>
+  warn(seconds, sid, `Exception when following the leader\n${exception}`) + info(seconds, sid, 'LOOKING');
+const refusedBy = (seconds: number, sid: number, peer: number): string =>
+  warn(seconds, sid, `Cannot open channel to ${peer} at election address /192.0.2.3:3888\njava.net.ConnectException: Connection refused`);
+const opens = (seconds: number, sid: number): string => info(seconds, sid, `Committing global session 0x1${seconds}`);
+const expires = (seconds: number): string => info(seconds, 3, 'Expiring session 0x7a, timeout of 6000ms exceeded');
+const timeAt = (seconds: number): string => info(seconds, 1, '').slice(0, 23);
+
+/** s3 leads until its process ends at 100 s. */
+const killed = ({ s1 = '', s3 = '', after = leads(101, 2) }): string[] => [
+  follows(0, 1) + s1 + losesLeader(100, 1) + refusedBy(100, 1, 3),
+  follows(0, 2) + losesLeader(100, 2) + after,
+  leads(0, 3) + s3,
+];
+
+/** s3 leads until it freezes from 90 s to 120 s. */
+const frozen = ({ s1 = '', before = '', after = '' }): string[] => {
+  const timeout = 'java.net.SocketTimeoutException: Read timed out';
+  return [
+    follows(0, 1) + losesLeader(100, 1, timeout) + s1,
+    follows(0, 2) + losesLeader(100, 2, timeout) + leads(101, 2),
+    leads(0, 3) + before + opens(90, 3) + after + info(120, 3, 'LOOKING'),
+  ];
+};
+
+const stepsDown = info(100, 3, 'Shutdown called. For the reason Not sufficient followers synced') + info(100, 3, 'LOOKING');
+const busyClients = Array.from({ length: 2100 }, (_, i) => info(101, 1, `Committing global session 0x2${i}`)).join('');
+const failedStart = warn(0, 1, 'Invalid config, exiting abnormally\njava.lang.IllegalArgumentException: myid file is missing');
+const tooLarge = (seconds: number, session: string): string =>
+  warn(seconds, 3, `Close of session ${session}\njava.io.IOException: Len error 1500040`);
+const badCertificate = (thread: string): string => `${timeAt(1)} [myid:1] - WARN  [${thread}] - PKIX path building failed\n`;
+const clientLog = (id: string, seconds: number): string => connects(timeAt(0)) + clientLine(timeAt(seconds), CLIENT_ENTRIES[id]!);
+const clientExpires = clientLine(timeAt(100), 'Unable to reconnect to ZooKeeper service, session 0x7a has expired');
+
+test.for<[string, string, string[]]>([
+  ["the leader's heap fills just before it dies", 'heap-full', killed({ s3: heapFull(98, 3) })],
+  ['the leader outlives a full heap', 'leader-stopped', killed({ s3: heapFull(20, 3) + opens(60, 3) })],
+  ["a follower's heap fills before the leader dies", 'leader-stopped', killed({ s1: heapFull(98, 1) })],
+  ["the next leader's heap fills later", 'leader-stopped', killed({ after: leads(101, 2) + heapFull(500, 2) })],
+  ['a full heap prevents the next election', 'heap-full', killed({ after: heapFull(105, 2) })],
+  ["the leader's disk stalls before it's killed", 'leader-stopped', killed({ s3: fsync(99, 3, 12_000) })],
+  ["the leader's disk stalls while it's silent", 'fsync-stall', frozen({ after: fsync(120, 3, 30_000) })],
+  ["the leader's disk stalled long before it froze", 'leader-frozen', frozen({ before: fsync(40, 3, 30_000) })],
+  ["a follower's disk stalls while the leader is silent", 'leader-frozen', frozen({ s1: fsync(120, 1, 30_000) })],
+  ['the leader resumes with a full heap', 'heap-full', frozen({ after: heapFull(120, 3) })],
+  ['thousands of clients connect while the leader is silent', 'leader-frozen', frozen({ s1: busyClients })],
+  ['nothing explains a lost quorum', 'quorum-lost', [leads(0, 3) + fsync(99, 3, 1500) + stepsDown + warn(101, 3, 'ZK down')]],
+  ['the followers turn out to be down', 'peer-refuses', [leads(0, 3) + stepsDown + refusedBy(101, 3, 1)]],
+  ["a follower's stall costs the quorum", 'fsync-stall', [leads(0, 3) + stepsDown, follows(0, 1) + fsync(103, 1, 13_000)]],
+  ['nothing explains why a follower lost its leader', 'leader-closed', [follows(0, 1) + fsync(50, 1, 1500) + losesLeader(100, 1)]],
+  ['a follower stalls and is dropped', 'fsync-stall', [follows(0, 1) + fsync(99, 1, 12_000) + losesLeader(100, 1)]],
+  ['another follower stalls', 'leader-closed', [follows(0, 1) + losesLeader(100.5, 1), follows(0, 2) + fsync(99, 2, 12_000)]],
+  ['a client exits while a server is down', 'peer-refuses', [leads(0, 3) + expires(20) + refusedBy(50, 3, 1)]],
+  ["a client exits while a peer's certificate fails", 'certificate-untrusted', [expires(100), badCertificate('main:QuorumCnxManager@1')]],
+  ["a client exits while another's certificate fails", 'session-timed-out', [expires(100), badCertificate('main:NettyServerCnxn@1')]],
+  ['a server starts at the second attempt', 'session-timed-out', [expires(100), failedStart + follows(5, 1)]],
+  ['a stall covers a session timeout', 'fsync-slow', [leads(0, 3) + expires(100) + fsync(101, 3, 7000)]],
+  ["the session's own request is too large", 'request-too-large', [tooLarge(95, '0x7a') + expires(100)]],
+  ["another session's request is too large", 'session-timed-out', [tooLarge(95, '0x7b') + expires(100)]],
+  ["the session's client was paused", 'client-paused', [expires(100), clientLog('client-paused', 135)]],
+  ["a client can't reconnect in time", 'connect-timeout', [clientLog('connect-timeout', 95) + clientExpires]],
+  ['a client is denied a request', 'session-expired', [clientLog('no-auth', 99) + clientExpires]],
+  [
+    'a client had reconnected since its fault',
+    'session-expired',
+    [clientLog('reply-too-large', 20) + connects(timeAt(21)) + clientExpires],
+  ],
+])('if %s, the root cause is %s', ([, id, logs]) => {
+  expect(causeOf(...logs)).toBe(id);
+});
+
+test('the root cause quotes the stall that led to the outage, even if another was longer', () => {
+  const logs = frozen({ before: fsync(60, 3, 50_000), after: fsync(120, 3, 30_000), s1: fsync(300, 1, 60_000) });
+  const { rootCause, others } = reportOn(logs);
+  expect(rootCause).toMatchObject({ title: "s3's disk stalled: an fsync took 30000 ms", count: 3, evidence: [{ server: 's3' }] });
+  expect(others[0]?.id).toBe('leader-frozen');
+});
+
+test("a member that goes on without its AdminServer is stuck for another reason, and its votes aren't denied", () => {
+  const admin = `Problem starting AdminServer
+a.AdminServerException: Problem starting AdminServer on address 0.0.0.0, port 8080 and command URL /commands
+Caused by: java.net.BindException: Address already in use`;
+  const report = reportOn([warn(0, 2, admin) + info(0, 2, 'LOOKING') + info(26, 2, 'Notification time out: 25600 ms')]);
+  expect(report.rootCause?.id).toBe('election-stuck');
+  expect(report.others).toMatchObject([{ title: 's2 runs without its AdminServer because port 8080 is already in use' }]);
+  expect(formatReportAsMarkdown(report)).not.toMatch(/no votes|out of contact|can't start/);
+});
+
+describe('standalone servers', () => {
+  const refuses = (seen: string, ours: string): string =>
+    info(1, 1, `Refusing session request for client /192.0.2.7:40112 as it has seen zxid ${seen} our last zxid is ${ours} client must`);
+  const starts = (seconds: number, sid: number): string =>
+    warn(seconds, sid, 'Either no config or no quorum defined in config, running in standalone mode');
+
+  test.for<[string, string | undefined, string[]]>([
+    ['both zxids have epoch 0', 'standalone-refusal', [refuses('0x2f1', '0x44')]],
+    ["only the server's zxid has epoch 0", 'standalone-refusal', [refuses('0x100000005', '0x44')]],
+    ['an empty server refuses the client of an ensemble', 'client-ahead', [refuses('0x100000005', '0x0')]],
+    ['a member has data from epoch 0', 'client-ahead', [follows(0, 1) + refuses('0x2f1', '0x44')]],
+    ['two start together', 'standalone-servers', [starts(0, 1), starts(2, 2)]],
+    ['one runs beside a member', 'standalone-servers', [starts(30, 1), info(0, 2, 'LOOKING') + refusedBy(40, 2, 1)]],
+    ['one runs alone', undefined, [starts(0, 1)]],
+    ['one replaces another', undefined, [starts(0, 1), starts(600, 2)]],
+    ['one joins the ensemble later', undefined, [starts(0, 1) + follows(60, 1), leads(0, 2)]],
+    ["one runs while the others' leader dies", 'leader-stopped', [...killed({}), starts(50, 4)]],
+  ])('if %s, the root cause is %s', ([, id, logs]) => {
+    expect(causeOf(...logs)).toBe(id);
+  });
+});
