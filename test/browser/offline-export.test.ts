@@ -3,10 +3,10 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { build } from 'vite';
 import { expect, test } from 'vitest';
 import { newFolder } from '../support/folder.ts';
 import { longBecause } from '../support/long-test.ts';
+import { buildPackage } from '../support/package.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
 import { runCommand, server, titled, workbench } from './workbench.ts';
@@ -22,11 +22,11 @@ suite('browser', findChromium(), (chromium) => {
 
   test(
     'the home page, the workbench, the docs, and an application run without a server',
-    longBecause('it builds the page a second time, for use without a server'),
+    longBecause('it may be the first to need the build for use without a server'),
     async () => {
+      buildPackage('production', 'classic');
       const folder = join(newFolder(), 'memory stick #1');
-      cpSync(bench.outDir, folder, { recursive: true });
-      await build({ mode: 'classic', logLevel: 'error', build: { outDir: join(folder, 'without-server') } });
+      cpSync('dist/web', folder, { recursive: true });
       const page = await bench.browser.newPage();
       await page.goto(pathToFileURL(join(folder, 'index.html')).href);
       await page.getByRole('button', { name: 'Kill the leader' }).click();

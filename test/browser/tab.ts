@@ -35,7 +35,7 @@ export function tabOfProcess(chromium: string): Promise<Tab> {
 }
 
 async function start(chromium: string): Promise<Tab> {
-  const outDir = await builtPage();
+  const outDir = builtPage();
   const { address } = await serveFolder(outDir);
   const profile = await launchProfile(chromium, newFolder());
   extendWaits(profile);
@@ -58,7 +58,7 @@ export function fitsTab(options: BrowserContextOptions): boolean {
   return Object.keys(options).every((key) => ['viewport', 'colorScheme', 'reducedMotion'].includes(key));
 }
 
-/** Returns the blank tab with these options. */
+/** Returns the tab with these options. */
 export async function takeTab(tab: Tab, { viewport, colorScheme = 'light', reducedMotion = 'no-preference' }: TabOptions): Promise<Page> {
   const page = (tab.page ??= await newPage(tab));
   await page.setViewportSize(viewport ?? VIEWPORT);

@@ -1,7 +1,7 @@
 // When the launcher of a checkout builds the command. A stand-in for Vite counts the builds.
 
 import { spawnSync } from 'node:child_process';
-import { appendFileSync, cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { newFolder } from '../support/folder.ts';
@@ -12,7 +12,7 @@ const valueOf = (flag) => process.argv[process.argv.indexOf(flag) + 1];
 const outputs = { production: 'dist/web/index.html', classic: 'dist/web/without-server/page.js', cjs: 'dist/cjs/index.cjs' };
 const file = outputs[valueOf('--mode')] ?? valueOf('--outDir') + '/main.js';
 fs.mkdirSync(require('node:path').dirname(file), { recursive: true });
-fs.writeFileSync(file, '');
+fs.writeFileSync(file, process.env.NODE_ENV);
 `;
 
 function newCheckout(): string {
@@ -66,6 +66,12 @@ test('the build that `npm pack` runs makes whatever the package lacks, and nothi
   expect([count(), count()]).toEqual([4, 0]);
   rmSync(join(root, 'dist/web'), { recursive: true });
   expect(count()).toBe(2);
+});
+
+test('a build that a test starts is the one that users get', () => {
+  const root = newCheckout();
+  spawnSync(process.execPath, ['scripts/build.mjs', 'production'], { cwd: root, env: { ...process.env, NODE_ENV: 'test' } });
+  expect(readFileSync(join(root, 'dist/web/index.html'), 'utf8')).toBe('production');
 });
 
 test('the prepare script builds nothing when npx links a checkout', () => {

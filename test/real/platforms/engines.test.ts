@@ -94,7 +94,7 @@ let huntInNode: ReturnType<typeof zablab> | undefined;
 for (const [name, start, tool] of ENGINES) {
   suite(name, tool, (executable) => {
     beforeAll(async () => {
-      host = await serveFolder(await builtPage());
+      host = await serveFolder(builtPage());
       driver = await start(executable);
     });
 
