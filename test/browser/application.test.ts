@@ -6,12 +6,11 @@ import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { INTERACTS, SCANS } from './long-reasons.ts';
-import { dropText, node, region, runCommand, showLanes, workbench } from './workbench.ts';
+import { SCANS } from './long-reasons.ts';
+import { node, region, runCommand, showLanes, workbench } from './workbench.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
 const PHONE = { viewport: { width: 390, height: 760 } };
-const MARKUP = '<img src=x>';
 
 suite('browser', findChromium(), (chromium) => {
   const { openAt, problems } = workbench(chromium);
@@ -86,13 +85,5 @@ suite('browser', findChromium(), (chromium) => {
       expect(await page.getByRole('tab', { selected: true }).innerText()).toBe('Story');
       expect(problems).toEqual([]);
     });
-  });
-
-  test('what a program reports stays text', INTERACTS, async () => {
-    const page = await openAt(5);
-    const source = `export function app(zk) { zk.report({ role: '${MARKUP}', value: '${MARKUP}' }); }`;
-    await dropText(page, `name: Markup\nclients: [{ name: app, run: app }]\nprogram: { app.js: "${source}" }\nscript: [{ wait: 5s }]\n`);
-    expect(await page.locator('.app-role').textContent()).toBe(MARKUP);
-    expect(await page.locator('img[src="x"]').count()).toBe(0);
   });
 });

@@ -53,3 +53,7 @@ function findStrayMessages(scene: Element): string[] {
   });
   return stray.map(({ title }) => `"${title}" is off its link`);
 }
+
+/** Returns the texts that are wider than their boxes. */
+export const listCut = (page: Page, selector: string): Promise<string[]> =>
+  page.locator(selector).evaluateAll((all) => all.flatMap((each) => (each.scrollWidth > each.clientWidth ? each.textContent : [])));

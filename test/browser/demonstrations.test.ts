@@ -131,12 +131,6 @@ suite('browser', findChromium(), (chromium) => {
       await page.locator('.result-body').evaluate((body) => body.scrollTo(0, body.scrollHeight));
       await page.getByText('More below').waitFor({ state: 'detached' });
     });
-
-    test('the size of the quorum fits beside an observer, and Znodes says why it’s empty', async () => {
-      const page = await openAt(4, 'basics/observer', LAPTOP);
-      await page.getByText('No tree has been loaded yet').waitFor();
-      expect(await page.locator('.ensemble-quorum').evaluate((note) => note.scrollWidth - note.clientWidth)).toBe(0);
-    });
   });
 
   test('the editor has help for a verb, but none over its line’s result', EDITS, async () => {

@@ -226,7 +226,7 @@ suite('browser', findChromium(), (chromium) => {
     await inspector.getByRole('heading', { name: 's2' }).waitFor();
   });
 
-  test("a dropped file doesn't switch the panel if another run opens first", async () => {
+  test("a dropped file doesn't switch the panel if another run opens first", INTERACTS, async () => {
     const page = await openAt(600);
     // Holds the worker's requests until a second run is being opened.
     await page.evaluate(() => {

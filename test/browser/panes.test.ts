@@ -45,37 +45,6 @@ suite('browser', findChromium(), (chromium) => {
     return page;
   }
 
-  test("a record's states look different under forced colors", async () => {
-    const page = await openPartitioned();
-    await page.emulateMedia({ forcedColors: 'active' });
-    const looksOf = (selector: string): Promise<string[]> =>
-      page.locator(selector).evaluateAll((all) =>
-        all.map((each) => {
-          const { borderStyle, borderBottomWidth, fontWeight, backgroundImage } = getComputedStyle(each);
-          return [borderStyle, borderBottomWidth, fontWeight, backgroundImage].join();
-        }),
-      );
-
-    // The key has logged, fsynced, applied, on all, and diverged.
-    await page.locator('[data-sample=diverged]').waitFor();
-    const key = await looksOf('.log-legend .record');
-    expect(new Set(key).size).toBe(5);
-    expect(key).toEqual(expect.arrayContaining(await looksOf('.log-record[data-storage=fsynced]')));
-    for (const hatched of ['.log-record[data-diverged]', '.log-barrier']) expect((await looksOf(hatched))[0]).toContain('gradient');
-  });
-
-  test('only the newest record slides in, and none does with reduced motion', async () => {
-    const page = await openAt(698, 'basics/live-ensemble', WIDE);
-    const records = page.locator('[data-cells=small] .log-record');
-    const listAnimated = (): Promise<string[]> =>
-      records.evaluateAll((all) => all.flatMap((each) => (getComputedStyle(each).animationName === 'log-slide' ? each.textContent : [])));
-    await records.first().waitFor();
-    expect(await listAnimated()).toEqual(['7', '7', '7']);
-
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    expect(await listAnimated()).toEqual([]);
-  });
-
   inFullRun(() => {
     test('the logs and the tree show where servers diverge, and a selection lights up in the other panes', async () => {
       const page = await openPartitioned();

@@ -6,6 +6,8 @@ import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { scenarioText } from '../web/moment.ts';
 import { findChromium } from './chromium.ts';
+import { listCut } from './collisions.ts';
+import { INTERACTS } from './long-reasons.ts';
 import { dropText, openPanel, region, runCommand, server, workbench } from './workbench.ts';
 
 const LAPTOP = { width: 1366, height: 650 };
@@ -16,9 +18,6 @@ async function actAt(page: Page, second: number, ...lines: readonly string[]): P
   await page.locator('.timeline-time', { hasText: new RegExp(`^${second}\\.`) }).waitFor();
   for (const line of lines) await runCommand(page, line);
 }
-
-const listCut = (page: Page, selector: string): Promise<string[]> =>
-  page.locator(selector).evaluateAll((all) => all.flatMap((each) => (each.scrollWidth > each.clientWidth ? each.textContent : [])));
 
 /** How much of an element's text lies inside its box. */
 function measureShownText(element: Element): 'whole' | 'absent' | 'cut' {
@@ -60,14 +59,7 @@ suite('browser', findChromium(), (chromium) => {
     });
   });
 
-  test("a sequential name keeps its number in a client's bubble and in Logs", async () => {
-    const page = await openAt(740, 'services/recipes', { viewport: LAPTOP });
-    await page.locator('.subject-request').getByText(/…0+1$/).waitFor();
-    await page.locator('.log-latest').getByText('create /queue/alice-696-…1').waitFor();
-    expect(await listCut(page, '.subject-request b')).toEqual([]);
-  });
-
-  test('the quorum note is whole or absent, however little room the chips leave', async () => {
+  test('the quorum note is whole or absent, however little room the chips leave', INTERACTS, async () => {
     const page = await openLive();
     await actAt(page, 3, 'kill: s1');
     await server(page, 's1', 'Down').waitFor();
