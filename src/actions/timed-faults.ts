@@ -6,7 +6,7 @@ import { isMissing } from '../base/action-result.ts';
 import { own, peek } from '../base/parts.ts';
 import type { Item } from '../base/step.ts';
 import { isSimulatedClient } from '../ensemble/memory.ts';
-import type { World } from '../kernel/world.ts';
+import { lacks, type World } from '../kernel/world.ts';
 import type { Action } from './action.ts';
 import { CUT_KEY, listSettings, restoringAction, type Setting } from './fault-settings.ts';
 import { endsAllFaults, type ActionNote } from './note.ts';
@@ -78,7 +78,7 @@ export function trackTimedFaults(world: World, action: Action, act: () => Action
 }
 
 /** Returns the action that restores one setting that's due, or all such links together. A later fault on the same setting inherits the task. */
-export function takeDueEnding(world: World, isLongerKept: boolean): Action | null {
+export function takeDueEnding(world: World): Action | null {
   const holds = [...holdsOf(world)];
   const due = holds.filter(({ endsAt }) => endsAt <= world.now);
   const isLink = ({ setting }: Hold): boolean => setting.restore?.type === 'mend';
@@ -89,7 +89,8 @@ export function takeDueEnding(world: World, isLongerKept: boolean): Action | nul
 
   // A restart starts its server even if that was already down, so an earlier fault may still hold it.
   const [action = null] = actions;
-  if (isLongerKept && action?.type === 'start' && first !== undefined && findRestoreTime(world, first.setting.key) !== null) return null;
+  const isStillHeld = action?.type === 'start' && first !== undefined && findRestoreTime(world, first.setting.key) !== null;
+  if (isStillHeld && !lacks(world, 'longer-fault')) return null;
 
   const links = actions.flatMap((action) => (action.type === 'mend' ? [[action.from, action.to] as const] : []));
   return links.length > 0 ? { type: 'heal', links } : action;

@@ -4,11 +4,11 @@ import { afterPathChange } from './link-cut.ts';
 import { qualityOn } from './link-path.ts';
 import type { Flow } from './network-state.ts';
 import { catchUpSender, predictAgain, recoversLosses } from './tcp/loss-recovery.ts';
-import type { World } from './world.ts';
+import { lacks, type World } from './world.ts';
 
 /** Calls `change`, which sets the delays or losses of some paths, and corrects the arrivals that were predicted from the old ones. */
 export function changePaths<T>(world: World, change: () => T): T {
-  if (!recoversLosses(world) || world.config.network.keepsPredictions === true) return change();
+  if (!recoversLosses(world) || lacks(world, 'tcp-path-changes')) return change();
 
   const directions = [...peek(world.parts, world.links).slots.values()].flatMap((slot) => {
     const link = own(world.parts, slot);

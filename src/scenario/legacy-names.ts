@@ -2,8 +2,8 @@
 import { predates } from '../base/version.ts';
 
 /**
- * Directory in `scenarios/` for lessons of an earlier course. Links and commands of released versions refer to them as `lessons/...` and
- * must still open them.
+ * Directory in `scenarios/` for the earlier texts of built-in lessons, experiments, applications, and bugs. Links and commands of released
+ * versions refer to them by their former names, and must still open them.
  */
 export const LEGACY_DIRECTORY = 'earlier';
 

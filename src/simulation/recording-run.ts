@@ -22,9 +22,8 @@ export interface RunArguments {
 }
 
 /** A recording's inputs answer what happened at the time, so its replay leaves out later corrections of the model. */
-const MODEL_THROUGH_0_6 = { spec: { client: { replacesLostSession: false } } } satisfies RunOptions;
 const MODEL_THROUGH_0_4: RunOptions = {
-  spec: { client: { ...MODEL_THROUGH_0_6.spec.client, packetBytesMax: Infinity, keepsRateAfterFailure: false } },
+  spec: { client: { packetBytesMax: Infinity, keepsRateAfterFailure: false } },
   adaptDecisions: (table) => ({
     ...table,
     zab: { ...table.zab, leaderResolvesOwnName: true },
@@ -48,7 +47,6 @@ export function runArgumentsFromHeader(head: RecordingHeader): RunArguments {
     ...(seed === null ? {} : { seed }),
     ...(preset === null ? {} : { preset }),
     ...(mutations === null ? {} : { mutations }),
-    ...(lacksCorrection(version, 'curator-sessions') && MODEL_THROUGH_0_6),
     ...(lacksCorrection(version, 'reply-length') && MODEL_THROUGH_0_4),
     ...(lacksCorrection(version, 'shutdown-wait') && { skipsShutdownWait: true }),
     serving: {

@@ -1,4 +1,5 @@
 /** Context of a client's code: its memory, configuration and decisions, and the application that uses it, if any. */
+import { NONE_MISSING, type MissingCorrections } from '../../base/corrections.ts';
 import type { Ref } from '../../base/parts.ts';
 import type { Context, Effect, Item } from '../../base/step.ts';
 import { CLIENT_PORT } from '../server/protocol.ts';
@@ -24,10 +25,9 @@ export interface ClientConfig {
   readonly keepsRateAfterFailure: boolean;
   /** Whether the client accepts a read-only server while no other one is available (CLI-15). */
   readonly canBeReadOnly: boolean;
-  /** Whether the client gives up its session one timeout after it loses its connection, as Curator's ConnectionStateManager does. */
+  /** Whether the client gives up its session one timeout after it loses its connection, and opens a new one, as Curator does. */
   readonly followsCurator: boolean;
-  /** Whether such a client then opens a new session, as Curator's ConnectionState does. Only the replay of an older run turns this off. */
-  readonly replacesLostSession: boolean;
+  readonly lacks: MissingCorrections;
   /** The client's IP address, which other clients may share; null gives it a unique one. */
   readonly address: string | null;
 }
@@ -44,7 +44,7 @@ export function makeClientConfig(name: string, servers: readonly number[], optio
     keepsRateAfterFailure: true,
     canBeReadOnly: false,
     followsCurator: false,
-    replacesLostSession: true,
+    lacks: NONE_MISSING,
     address: null,
     ...options,
   };
