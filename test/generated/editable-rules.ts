@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { BUG_FREE_DECISIONS } from '../../src/ensemble/spec.ts';
 import { solutionOf } from '../lab/solutions.ts';
-import { protectionOf, RULES } from './rules.ts';
+import { FILES, protectionOf, RULES } from './rules.ts';
 
 const PHASES = {
   Election: ['voteBeats', 'containsQuorum'],
@@ -40,7 +40,7 @@ function functionText(name: string, type: string): string {
     return [declarationOf(lab, name, name), ...helpers].join('\n');
   }
   const rule = Reflect.get(BUG_FREE_DECISIONS.zab, name) as () => unknown;
-  const inline = new RegExp(`^  ${name}: \\(.*?\\) => (.*),$`, 'm').exec(read('decisions'))?.[1];
+  const inline = new RegExp(`^  ${name}: \\(.*?\\) => (.*),$`, 'm').exec(FILES.zab.map((file) => readFileSync(file, 'utf8')).join(''))?.[1];
   if (inline === undefined) return declarationOf(read('vote') + read('quorum-verifier'), rule.name, name);
   // The type names every parameter, also those that ZooKeeper's version doesn't need.
   return `export const ${name} = (${[...type.matchAll(/(\w+):/g)].map(([, parameter]) => parameter).join(', ')}) => ${inline};`;

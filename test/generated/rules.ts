@@ -5,13 +5,18 @@ import type { RuleJson } from '../../src/cli/list/rules.ts';
 import { BUG_FREE_DECISIONS } from '../../src/ensemble/spec.ts';
 import { code, table } from './markdown.ts';
 
-const FILES = {
-  zab: 'src/zookeeper/zab/decisions.ts',
-  server: 'src/zookeeper/server/decisions.ts',
-  client: 'src/zookeeper/client/decisions.ts',
-  kernel: 'src/kernel/decisions.ts',
+export const FILES = {
+  zab: ['election', 'discovery', 'sync', 'broadcast', 'storage'].map((phase) => `src/zookeeper/zab/decisions/${phase}.ts`),
+  server: ['src/zookeeper/server/decisions.ts'],
+  client: ['src/zookeeper/client/decisions.ts'],
+  kernel: ['src/kernel/decisions.ts'],
 } as const;
 export const LAYERS = ['zab', 'server', 'client', 'kernel'] as const;
+
+/** Returns the members of a layer's interfaces, with their comments. */
+function declarationsOf(layer: (typeof LAYERS)[number]): string {
+  return FILES[layer].map((file) => /^export interface \w+Decisions \{\n([^]*?)^\}/m.exec(readFileSync(file, 'utf8'))?.[1] ?? '').join('');
+}
 
 /** Returns a comment as one line, without the IDs of facts, which only mean something beside the source. */
 function proseOf(comment: string): string {
@@ -31,8 +36,7 @@ function stepsOf(source: string, type: string): string[] {
 }
 
 function rulesOf(layer: (typeof LAYERS)[number]): RuleJson[] {
-  const source = readFileSync(FILES[layer], 'utf8');
-  const body = /^export interface \w+Decisions \{\n([^]*?)^\}/m.exec(source)?.[1] ?? '';
+  const body = declarationsOf(layer);
   const stepSource = readFileSync('src/zookeeper/zab/plan-steps.ts', 'utf8');
   const values = new Map<string, unknown>(Object.entries(BUG_FREE_DECISIONS[layer]));
   return [...body.matchAll(/(?:\/\*\*([^]*?)\*\/\s*)?readonly (\w+): ([^;]+);/g)].map(([, comment = '', name = '', type = '']) => {
@@ -58,13 +62,13 @@ function planComment(source: string, type: string): string {
 
 /** Returns the text of a rule's `@protects` tag. */
 export function protectionOf(layer: string, name: string): string {
-  const source = readFileSync(FILES[layer as keyof typeof FILES], 'utf8');
+  const source = declarationsOf(layer as keyof typeof FILES);
   return new RegExp(`@protects (.*?)\\s*\\*/\\s*readonly ${name}:`).exec(source)![1]!;
 }
 
 /** Returns the text of a rule's `@safe` tag, or null if it has none. */
 export function safetyOf(layer: (typeof LAYERS)[number], name: string): string | null {
-  const source = readFileSync(FILES[layer], 'utf8');
+  const source = declarationsOf(layer);
   return new RegExp(`@safe ((?:(?!\\*/)[^])*)\\*/\\s*readonly ${name}:`).exec(source)?.[1]?.trim() ?? null;
 }
 
