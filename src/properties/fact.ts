@@ -89,6 +89,8 @@ export interface WorldReader {
   /** IDs of the servers whose ack of NEWLEADER this leader has received, including its own. */
   readonly newLeaderAcks: (node: number) => readonly number[];
   readonly isStandalone: (node: number) => boolean;
+  /** Whether the process's clock has ever run at another speed. Its timeouts and timestamps then don't follow virtual time. */
+  readonly hasSkewedClock: (node: number) => boolean;
   /** Whether this leader's QuorumPeer thread is blocked until another thread has written a configuration's file. */
   readonly waitsForConfigFile: (node: number) => boolean;
 }

@@ -307,7 +307,7 @@ export const EXCEPTIONS: readonly Exception[] = [
     'An early expiry',
     '`expire` named that session',
     script(['expire: alice']),
-    changeAction('expire', { client: { session: 'another' } }),
+    change('session-expired', () => ({ isForced: false })),
   ],
   [
     'I-REF',
@@ -328,7 +328,7 @@ export const EXCEPTIONS: readonly Exception[] = [
     'An early or late expiry',
     "The leader's clock has changed speed",
     script(['kill: alice', 'clock: { server: s3, speed: 200% }', 'wait: 8s']),
-    changeAction('clock', { node: 1 }),
+    { reader: { hasSkewedClock: (node) => node === 1 } },
   ],
   [
     'I-CAUSE',

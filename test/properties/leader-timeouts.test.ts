@@ -5,6 +5,8 @@ import { makeChecker, observeEvent } from '../../src/properties/checker.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import { withServerSettings } from '../../src/ensemble/server-settings.ts';
+import { setClock } from '../../src/kernel/node.ts';
+import { runText } from '../support/run-text.ts';
 
 function check(script: string, assumed: object): string | undefined {
   const text = `name: test
@@ -28,4 +30,15 @@ test.for([
 ] as const)('%s is noticed after "%s", and only with a wrong limit', ([kind, script, assumed]) => {
   expect(check(script, assumed)).toBe(kind);
   expect(check(script, {})).toBeUndefined();
+});
+
+test('a fast clock excuses early timeouts, whichever verb has changed it', () => {
+  const head = 'clients: [{ name: bob, timeout: 6s }]\ncheck: [I-TIME, I-LEASE]';
+  const script = ['until: all serving', 'bob: create -e /a', 'kill: bob', 'wait: 10s', 'pause: s1', 'wait: 15s'];
+  const { result, notes } = runText(head, script, {}, ({ world }) => {
+    if (world.events === 1) setClock(world, 2, 200);
+  });
+
+  expect(notes.map(({ type }) => type)).toEqual(expect.arrayContaining(['session-expired', 'handler-closed']));
+  expect(result.violation).toBeNull();
 });

@@ -295,15 +295,13 @@ test('I-REF: a new leader restarts the timeouts of all sessions', () => {
   expect([expireAfter(500_000), expireAfter(1_100_000)]).toEqual(['expired-early', 'not-exercised']);
 });
 
-test('I-REF: a forced expiry excuses only its own session, and only if it took effect', () => {
-  const expireAfterForcing = (session: string, applied = true) => {
+test('I-REF: an expiry may be early only if the leader was forced to make it', () => {
+  const expire = (fields: object) => {
     const run = startSession();
-    say(run, 0, { type: 'acted', action: { type: 'expire', client: { session } }, applied, upshot: 'done' });
-    say(run, 0, { type: 'session-expired', session: SESSION });
+    say(run, 0, { type: 'session-expired', session: SESSION, ...fields });
     return verdictOf(run, 'I-REF');
   };
-  expect([expireAfterForcing('other'), expireAfterForcing(SESSION)]).toEqual(['expired-early', 'not-exercised']);
-  expect(expireAfterForcing(SESSION, false)).toBe('expired-early');
+  expect([expire({}), expire({ isForced: true })]).toEqual(['expired-early', 'not-exercised']);
 });
 
 const expires: EventNote = { type: 'session-expired', session: SESSION };

@@ -42,6 +42,7 @@ export function readerOf(options: Partial<WorldReader>): WorldReader {
     specsServing: () => [spec],
     haveSettingsConflict: () => false,
     hasSmallerBuffer: () => false,
+    hasSkewedClock: () => false,
     waitsForConfigFile: () => false,
     voteBackoffUs: () => 0,
     activeFaults: () => ({ network: Infinity, nodes: [], delays: Infinity, drainedAt: Infinity }),

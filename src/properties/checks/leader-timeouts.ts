@@ -16,7 +16,7 @@ import { configIn } from '../../zookeeper/zab/quorum-config.ts';
 import { LEARNER_HANDLER, LEARNER_HANDLER_SENDER, QUORUM_PEER } from '../../zookeeper/zab/thread-kinds.ts';
 import type { CheckState } from '../check-state.ts';
 import { packetIn, type NoteOrigin } from '../fact.ts';
-import { sidOfNode } from '../ghost/ghost.ts';
+import { hasSkewedClock, sidOfNode } from '../ghost/ghost.ts';
 import type { PropertyMemory } from '../memory.ts';
 import { defineInvariant } from '../property.ts';
 import { specOfServer } from '../../ensemble/server-program.ts';
@@ -47,8 +47,6 @@ interface Connection {
 
 interface Memory {
   connections: Connection[];
-  /** The servers whose clock was changed. Their limits don't follow virtual time. */
-  skewed: readonly number[];
   /** Whether a reconfiguration was ever proposed. */
   hasReconfig: boolean;
   /** Whether a leader has dropped one of a learner's several connections. Its note doesn't say which, so the others are forgotten too. */
@@ -56,7 +54,7 @@ interface Memory {
 }
 
 const MEMORY: PropertyMemory<Memory> = {
-  make: () => ({ connections: [], skewed: [], hasReconfig: false, hasLostTrack: false }),
+  make: () => ({ connections: [], hasReconfig: false, hasLostTrack: false }),
   copy: (memory) => ({ ...memory, connections: memory.connections.map((each) => ({ ...each, unacked: each.unacked.slice() })) }),
   key: null,
 };
@@ -68,7 +66,7 @@ export const leaderTimeoutsInvariant = defineInvariant({
   statement: 'a leader waits for a learner as long as initLimit and syncLimit allow, and drops a follower that stops acking',
   exercisedBy: 'a learner acks NEWLEADER',
   memory: MEMORY,
-  types: ['acted', 'broadcast', 'state', 'left-role'],
+  types: ['broadcast', 'state', 'left-role'],
   onNote: checkNote,
   onEvent: checkEvent,
   sentence,
@@ -79,10 +77,6 @@ function finding(kind: Finding['kind'], { ghost }: CheckState, { node, sid }: Co
 }
 
 function checkNote(check: CheckState, note: EventNote, where: NoteOrigin, memory: Memory): Finding | null {
-  if (note.type === 'acted') {
-    if (note.applied && note.action.type === 'clock') memory.skewed = [...memory.skewed, note.action.node];
-    return null;
-  }
   if (note.type === 'broadcast') {
     memory.hasReconfig ||= configIn(note.txn) !== null;
     return null;
@@ -93,11 +87,11 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin, memory
 }
 
 /** A learner counts toward the quorum for initLimit after it connects, and then for syncLimit after each packet (LIVE-03, LIVE-04). */
-function checkStepDown(check: CheckState, { node, at }: NoteOrigin, { connections, skewed, hasReconfig }: Memory): Finding | null {
+function checkStepDown(check: CheckState, { node, at }: NoteOrigin, { connections, hasReconfig }: Memory): Finding | null {
   const { ghost } = check;
   const zoo = ghost.reader?.specOf(node).zoo;
   // A reconfiguration needs a second quorum, and servers with edited member lists disagree about the first.
-  if (zoo === undefined || hasReconfig || skewed.includes(node)) return null;
+  if (zoo === undefined || hasReconfig || hasSkewedClock(ghost, node)) return null;
   if (ghost.servers.some((server) => (server?.editedVoters ?? null) !== null)) return null;
   const limitOf = ({ stage }: Connection): Limit => (stage === 'following' ? 'syncLimit' : 'initLimit');
   const timely = connections.filter(
@@ -113,8 +107,13 @@ function checkStepDown(check: CheckState, { node, at }: NoteOrigin, { connection
 
 function checkEvent(check: CheckState, ensemble: Ensemble, memory: Memory): Finding | null {
   const { record } = ensemble.world;
-  if (record.actor !== 'thread' || record.input === null || memory.skewed.includes(record.node)) return null;
-  switch (kindOf(record.thread)) {
+  if (record.actor !== 'thread' || record.input === null) return null;
+
+  const kind = kindOf(record.thread);
+  const isTimed = kind === LEARNER_HANDLER || kind === LEARNER_HANDLER_SENDER || kind === QUORUM_PEER;
+  if (!isTimed || hasSkewedClock(check.ghost, record.node)) return null;
+
+  switch (kind) {
     case LEARNER_HANDLER:
       return checkReader(check, ensemble, record.input, memory);
     case LEARNER_HANDLER_SENDER:
@@ -122,8 +121,6 @@ function checkEvent(check: CheckState, ensemble: Ensemble, memory: Memory): Find
       return null;
     case QUORUM_PEER:
       return checkAckTimeouts(check, ensemble, memory) ?? checkOwedAcks(check, ensemble, memory);
-    default:
-      return null;
   }
 }
 

@@ -357,3 +357,7 @@ export function committedTree({ tree, committed }: GhostState): TreeGhost {
 export function lastCommittedZxid({ committed }: GhostState): Zxid {
   return itemAt(committed, committed.length - 1)?.zxid ?? 0;
 }
+
+export function hasSkewedClock({ reader }: GhostState, node: number): boolean {
+  return reader?.hasSkewedClock(node) === true;
+}
