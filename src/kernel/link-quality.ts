@@ -1,6 +1,6 @@
 /** Effects of new delays and losses on the data that Linux's TCP has yet to deliver. A SYN, a FIN, or a reset keeps its arrival. */
 import { own, peek } from '../base/parts.ts';
-import { afterPathChange } from './link-cut.ts';
+import { afterPathChange, holdArrivals } from './link-cut.ts';
 import { qualityOn } from './link-path.ts';
 import type { Flow } from './network-state.ts';
 import { catchUpSender, predictAgain, recoversLosses } from './tcp/loss-recovery.ts';
@@ -12,15 +12,21 @@ export function changePaths<T>(world: World, change: () => T): T {
 
   const directions = [...peek(world.parts, world.links).slots.values()].flatMap((slot) => {
     const link = own(world.parts, slot);
-    return ([0, 1] as const).map((side) => ({ slot, link, side, wasLossy: qualityOn(world, link, side).lossPerMillion > 0 }));
+    return ([0, 1] as const).map((side) => ({ slot, link, side, lossBefore: qualityOn(world, link, side).lossPerMillion }));
   });
   for (const { link, side } of directions) catchUpSender(world, link, side);
 
   const result = change();
-  for (const { slot, link, side, wasLossy } of directions) {
-    const hasLossEnded = wasLossy && qualityOn(world, link, side).lossPerMillion === 0;
-    predictAgain(world, link, side, hasLossEnded);
-    if (hasLossEnded && isHeldBack(link.flows[side])) afterPathChange(world, slot, side);
+  const noticesEveryRate = !lacks(world, 'tcp-current-loss');
+  for (const { slot, link, side, lossBefore } of directions) {
+    const loss = qualityOn(world, link, side).lossPerMillion;
+    const hasLossChanged = loss !== lossBefore && (loss === 0 || noticesEveryRate);
+    predictAgain(world, link, side, hasLossChanged);
+    if (!hasLossChanged || loss > lossBefore || !isHeldBack(link.flows[side])) continue;
+
+    // A new sender resends what was held back. It must take over the other packets too, or the next change would miss them.
+    if (noticesEveryRate) holdArrivals(world, link.flows[side]);
+    afterPathChange(world, slot, side);
   }
   return result;
 }

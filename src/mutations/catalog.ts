@@ -51,6 +51,7 @@ import { pr1993 } from './bugs/pr-1993.ts';
 import { pr2111 } from './bugs/pr-2111.ts';
 import { purgeBeforeSnapshotSynced } from './bugs/purge-before-snapshot-synced.ts';
 import { readOnlyNeedsLocalSessions } from './bugs/read-only-needs-local-sessions.ts';
+import { unsavedConfig } from './bugs/unsaved-config.ts';
 import { upgradedSessionIgnored } from './bugs/upgraded-session-ignored.ts';
 import { throttledSetWatches } from './bugs/throttled-set-watches.ts';
 import { joiningServerMissesReconfig } from './bugs/reconfig-behind-commit.ts';
@@ -275,6 +276,7 @@ export const MUTATIONS: readonly Mutation[] = [
   endedSessionWrites,
   promotedObserverSkipsLog,
   ackedWriteNeverCommits,
+  unsavedConfig,
   ackBeforeFsync,
   commitWithMinority,
   oldQuorumOnly,

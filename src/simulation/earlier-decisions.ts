@@ -4,6 +4,8 @@ import type { DecisionTable } from '../mutations/mutation.ts';
 
 interface EarlierRules {
   readonly before: CorrectionName;
+  /** Limits the rules to runs with certain bugs. */
+  readonly onlyIf?: (table: DecisionTable) => boolean;
   readonly zab?: Partial<DecisionTable['zab']>;
   readonly server?: Partial<DecisionTable['server']>;
 }
@@ -24,14 +26,15 @@ const EARLIER_RULES: readonly EarlierRules[] = [
   { before: 'promoted-observer', zab: { promotedObserverSkipsLog: true } },
   { before: 'reconfig-hangs', zab: { overlooksAckedWrite: true, leavesEmptyVoteUnanswered: true } },
   { before: 'upgraded-sessions', server: { takesEndedSessionForLocal: true, upgradeResetsOwner: true } },
+  { before: 'observer-beside-bugs', onlyIf: hasFollowerLogBug, zab: { promotedObserverSkipsLog: true } },
+  // joiner-blocks-election included unsaved-config.
+  { before: 'saved-configs', onlyIf: ({ zab }) => zab.nonVoterRejectsShorterLog, zab: { votesWithUnsavedConfig: true } },
 ];
-
-const BESIDE_FOLLOWER_BUG: EarlierRules = { before: 'observer-beside-bugs', zab: { promotedObserverSkipsLog: true } };
 
 /** Returns the table without the corrections that came after this version. */
 export function decisionsAsOf(version: string | undefined, table: DecisionTable): DecisionTable {
-  const rules = hasFollowerLogBug(table) ? [...EARLIER_RULES, BESIDE_FOLLOWER_BUG] : EARLIER_RULES;
-  return rules.filter(({ before }) => lacksCorrection(version, before)).reduce(withRules, table);
+  const rules = EARLIER_RULES.filter(({ before, onlyIf }) => lacksCorrection(version, before) && onlyIf?.(table) !== false);
+  return rules.reduce(withRules, table);
 }
 
 function hasFollowerLogBug({ zab }: DecisionTable): boolean {

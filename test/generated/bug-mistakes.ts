@@ -100,7 +100,6 @@ const SIDE_DECISIONS: Readonly<Record<string, string>> = {
   refusesDiscontinuousSync: 'accepts a history with a gap',
   truncationSkipsNewerSnapshots: 'keeps a snapshot that has the writes it just truncated',
   upgradeResetsOwner: 'forgets which connection owns an upgraded session',
-  votesWithUnsavedConfig: 'becomes a voter without saving the new configuration',
 };
 
 /** The keys are a bug's ID, or its ID and the name of a decision. */

@@ -123,9 +123,47 @@ test.for([
   const setup = 'timing: realistic\nensemble: { servers: 1 }\nclients: [{ name: a, timeout: 40s }]';
   const writes = [1, 2, 3].map((n) => `{ a: create /k${n}, async: true }`);
   // A timeout doubles, so the one that's pending after a second of losses ends within another 1.2 s.
-  const script = ['a: create /k', loss, ...writes, ...rest, 'wait: 1500ms', 'check: /k3 exists on all'];
+  const script = ['until: a is connected', 'a: create /k', loss, ...writes, ...rest, 'wait: 1500ms', 'check: /k3 exists on all'];
   for (let seed = 1; seed <= repeats(200, 10); seed++)
     expect(runText(setup, script, { seed: String(seed), traced: false }).result.ok, `seed ${seed}`).toBe(true);
+});
+
+/** Returns how long after the last of these rates, each of which lasts for a second, three writes have reached the server. */
+function arrivalAfterBurstMs(rates: readonly string[], seed: number): number {
+  const setup = 'timing: realistic\nensemble: { servers: 1 }\nclients: [{ name: a, timeout: 40s }]';
+  const [first, ...later] = rates.map((rate) => `link: { from: a, to: s1, loss: ${rate} }`);
+  const writes = [1, 2, 3].map((n) => `{ a: create /k${n}, async: true }`);
+  const script = ['until: a is connected', 'a: create /k', first!, ...writes, ...later.flatMap((line) => ['wait: 1s', line]), 'wait: 20s'];
+  const { notes } = runText(setup, script, { seed: String(seed), traced: false });
+
+  const changedAt = notes.findLast(({ type }) => type === 'acted')!.atUs;
+  const arrivedAt = notes.filter(({ type }) => type === 'broadcast')[4]?.atUs ?? Infinity;
+  return (arrivedAt - changedAt) / 1000;
+}
+
+const SEEDS = Array.from({ length: repeats(100, 12) }, (_, i) => i + 1);
+
+test.for(['90%', '99%', '99% 80%', '95% 90% 85%'])(
+  'after bursts of %s, writes wait longer only as the loss rises',
+  (burst) => {
+    const rates = burst.split(' ');
+    const shares = ['0%', '0.1%', '1%', '10%', '40%'].map((rate) => {
+      // TCP's next timeout ends within this time.
+      const isPrompt = (seed: number): boolean => arrivalAfterBurstMs([...rates, rate], seed) < 1200 * rates.length;
+      return SEEDS.filter(isPrompt).length / SEEDS.length;
+    });
+
+    expect(shares).toEqual(shares.toSorted((a, b) => b - a));
+    expect(shares[0]).toBe(1);
+    expect(shares[2]).toBeGreaterThan(0.9);
+    expect(shares[4]).toBeLessThan(0.9);
+  },
+);
+
+test('a packet that waits for its retransmission meets a loss that has risen since', () => {
+  const countLate = (rate: string): number =>
+    SEEDS.map((seed) => arrivalAfterBurstMs(['80%', rate], seed)).filter((ms) => ms > 1 && ms < Infinity).length;
+  expect(countLate('99%')).toBeLessThan(countLate('80.1%') / 3);
 });
 
 const kept = (name: string): string => readFileSync(`test/kept/${name}`, 'utf8').trim();

@@ -1,6 +1,6 @@
 // Runs that earlier versions saved on `fixed`, which then still had several of ZooKeeper's bugs.
 
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { mayHaveRunDifferently } from '../../src/base/corrections.ts';
 import { readFragment } from '../../src/scenario/share/fragment.ts';
@@ -49,6 +49,28 @@ test("a leader reads across a crash's hole in its log only with the bug, or as 0
   const today = text.replace('traceVersion: 0.11.0', '');
   const versions = [text, today, `${today}mutations: log-read-across-holes`];
   expect(versions.map((each) => play(each).violated)).toEqual(['I-PO', null, 'I-PO']);
+});
+
+test.for([
+  ['hole-after-purge', 'I-LOG'],
+  ['write-during-activation', 'I-LOSS'],
+  ['unsaved-config', 'I-LEAD'],
+  ['joiner-unsaved-config', 'I-LEAD'],
+  ['burst-of-loss', null],
+])('the link %s from 0.12.0 keeps its trace and its verdict', async ([name, violated]) => {
+  const { link } = (await readFragment(kept(`${name}-0.12.0.fragment`).trim()))!;
+  const text = 'text' in link.scenario ? link.scenario.text : '';
+  expect(play(text)).toEqual({ traceHash: link.hash, violated });
+  expect(play(text.replace('traceVersion: 0.12.0', '')).traceHash).not.toBe(link.hash);
+});
+
+const LOST_WRITES = 'test/zookeeper/zab/lost-writes';
+
+test.for(readdirSync(LOST_WRITES))('%s violates an invariant only as 0.12.0 ran it', (file) => {
+  const text = readFileSync(`${LOST_WRITES}/${file}`, 'utf8');
+  expect(mayHaveRunDifferently('0.12.0', text)).toBe(true);
+  expect(play(`${text}traceVersion: 0.12.0`).violated).not.toBeNull();
+  expect(runToEnd(openRun(parseScenarioOrRecording(text, file).scenario))).toMatchObject({ ok: true, violation: null });
 });
 
 test("a recording of an ended session's write replays without an objection", () => {

@@ -9,11 +9,11 @@ import type { World } from '../world.ts';
 import type { Retransmission } from './backoff.ts';
 import {
   catchUp,
-  endLosses,
   enqueue,
   makeSender,
   makeSenderAfterCut,
   predictArrivals,
+  redrawLosses,
   type Path,
   type Segment,
   type Sender,
@@ -92,11 +92,11 @@ export function catchUpSender(world: World, link: LinkPart, side: Side): void {
 }
 
 /** Predicts this side's arrivals again, after its path has changed. */
-export function predictAgain(world: World, link: LinkPart, side: Side, hasLossEnded: boolean): void {
+export function predictAgain(world: World, link: LinkPart, side: Side, hasLossChanged: boolean): void {
   const { sender } = link.flows[side];
   if (sender === null) return;
 
-  if (hasLossEnded) endLosses(sender);
+  if (hasLossChanged) redrawLosses(sender, (n, lost) => Math.max(lost, Math.min(dropsOf(world, link, side, n, lost), retriesMax(world))));
   scheduleArrivals(world, link, side, sender, makePath(world, link, side));
 }
 

@@ -114,9 +114,9 @@ export function catchUp(sender: Sender, path: Path, now: number): void {
   while (nextEventAt(sender) <= now) handleNextEvent(sender, path);
 }
 
-/** The path has stopped losing packets, so each segment's next transmission arrives. */
-export function endLosses({ segments }: Sender): void {
-  for (const segment of segments) segment.drops = Math.min(segment.drops, segment.triedAt.length);
+/** Decides again which of the transmissions to come are lost. `countDrops` gets a segment's first packet, and its losses so far. */
+export function redrawLosses({ segments }: Sender, countDrops: (n: number, lost: number) => number): void {
+  for (const segment of segments) if (!willArrive(segment)) segment.drops = countDrops(segment.first, segment.triedAt.length);
 }
 
 /** Returns the sender's segments, each with its transmissions and its arrival if nothing more is sent. */

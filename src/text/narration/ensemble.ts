@@ -247,7 +247,7 @@ function defaultMissingTargetText(action: Action, missing: MissingTarget, w: Nam
 export const CONFIG_NOT_SAVED = 'config-not-saved';
 
 function describeExit(why: string): string {
-  if (why === CONFIG_NOT_SAVED) return "exits because it can't save the configuration that makes it a voter";
+  if (why === CONFIG_NOT_SAVED) return "exits because it can't save a new configuration";
   return `exits (${describeReasonCode(why)})`;
 }
 

@@ -86,6 +86,12 @@ export interface ThrottledItem extends Item {
   readonly createdMs: number;
 }
 
+export interface ProposeItem {
+  readonly type: 'propose';
+  readonly zxid: Zxid;
+  readonly txn: Txn;
+}
+
 /** Request processors of one role, from setupRequestProcessors until their threads end. */
 export interface RequestProcessors {
   readonly incarnation: number;
@@ -98,8 +104,8 @@ export interface RequestProcessors {
   ended: boolean;
   /** ZooKeeperServer.hzxid: last zxid that this server has assigned (ID-03); 0 on learners. */
   hzxid: Zxid;
-  /** Reconfig request with which PrepRequestProcessor waits for QV_LOCK; null for none. */
-  waitingReconfig: ServerRequest | null;
+  /** The reconfig request or the proposal with which PrepRequestProcessor waits for a configuration's file; null for none. */
+  waitingForConfig: ServerRequest | ProposeItem | null;
   /** CommitProcessor.queuedRequests: unprocessed requests in order of arrival. */
   readonly queuedRequests: Deque<ServerRequest>;
   /** Requests that need a commit, both queued and pending. */
@@ -214,7 +220,7 @@ function copyChain(chain: RequestProcessors): RequestProcessors {
     stopped: chain.stopped,
     ended: chain.ended,
     hzxid: chain.hzxid,
-    waitingReconfig: chain.waitingReconfig,
+    waitingForConfig: chain.waitingForConfig,
     queuedRequests: copyDeque(chain.queuedRequests),
     queuedWriteRequests: copyDeque(chain.queuedWriteRequests),
     committedRequests: copyDeque(chain.committedRequests),
@@ -231,10 +237,10 @@ function copyChain(chain: RequestProcessors): RequestProcessors {
   };
 }
 
-/** A waiting reconfig enters the state key only if there is one, so that the keys of all other states stay as they were recorded. */
+/** A waiting item enters the state key only if there is one, so that the keys of all other states stay as they were recorded. */
 function processorsEssence(state: ProcessorsState): unknown {
-  const waiting = state.chains.map(({ waitingReconfig }) => waitingReconfig);
-  return waiting.every((request) => request === null) ? state : [state, waiting];
+  const waiting = state.chains.map(({ waitingForConfig }) => waitingForConfig);
+  return waiting.every((item) => item === null) ? state : [state, waiting];
 }
 
 function copyTrackers(state: TrackersState): TrackersState {
@@ -269,7 +275,7 @@ const connectionsKind = makePartKind<ConnectionsState>('connections', {
 });
 const processorsKind = makePartKind<ProcessorsState>('request-processors', {
   copy: copyProcessors,
-  skip: ['head', 'leaderLink', 'waitingReconfig'],
+  skip: ['head', 'leaderLink', 'waitingForConfig'],
   essence: processorsEssence,
 });
 const trackersKind = makePartKind<TrackersState>('session-trackers', {
@@ -317,7 +323,7 @@ export function makeChain(incarnation: number, role: Role, leaderLink: LinkId | 
     stopped: false,
     ended: false,
     hzxid,
-    waitingReconfig: null,
+    waitingForConfig: null,
     queuedRequests: makeDeque(),
     queuedWriteRequests: makeDeque(),
     committedRequests: makeDeque(),

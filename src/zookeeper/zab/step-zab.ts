@@ -9,7 +9,6 @@ import { stepLearnerHandlerSender } from './learner-handler-sender.ts';
 import { stepListener } from './listener.ts';
 import { stepWorkerReceiver, stepWorkerSender } from './messenger.ts';
 import { stepPurgeTask } from './purge-task.ts';
-import { isFailedConfigWrite } from './quorum-config.ts';
 import { stepQuorumPeer } from './quorum-peer.ts';
 import { stepReadOnly } from './read-only.ts';
 import { stepRecvWorker } from './recv-worker.ts';
@@ -19,11 +18,6 @@ import { stepSync } from './sync-request-processor.ts';
 import * as kinds from './thread-kinds.ts';
 
 export function stepZab(ctx: ZabContext, input: Item): void {
-  if (isFailedConfigWrite(input)) {
-    ctx.effects.push({ type: 'exit', reason: 'config-not-saved' });
-    return;
-  }
-
   const { kind } = ctx.thread;
   switch (kind) {
     case kinds.QUORUM_PEER:

@@ -43,7 +43,7 @@ export const TRIALS: Readonly<Record<string, Trial>> = {
   'leader-keeps-unlogged-write': { script: 'with-control' },
   'log-behind-partial-record': { real: 's1' },
   'log-kept-beyond-snapshot': { real: 's1' },
-  'log-read-across-holes': { real: 's5' },
+  'log-read-across-holes': { script: 'with-control' },
   'newer-epoch-ignored': { real: 's4' },
   'promoted-observer-skips-log': { script: 'with-control' },
   'proposed-config-in-force': { script: 'with-control' },
@@ -56,6 +56,7 @@ export const TRIALS: Readonly<Record<string, Trial>> = {
   'truncation-keeps-next-larger': { script: 'with-control' },
   'truncation-of-acked': { real: 's3' },
   'truncation-oldest-first': { real: 's2' },
+  'unsaved-config': { script: 'with-control' },
 };
 
 const OUT_OF_SCOPE = 'the trials leave out ACLs, authentication, and deleteContainer';

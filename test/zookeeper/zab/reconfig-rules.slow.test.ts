@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { notesOf, type EventNote } from '../../../src/actions/note.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { readFragment } from '../../../src/scenario/share/fragment.ts';
 import { parseScenarioOrRecording } from '../../../src/simulation/recording-run.ts';
 import { withLinkedVersion } from '../../../src/scenario/share/linked-version.ts';
@@ -78,30 +79,54 @@ test('a leader steps down instead of committing a write without the old voters',
 });
 
 const UNSAVED_CONFIG = `
-name: A new voter can't save its configuration
+name: A server can't save a configuration
 ensemble: { reconfigEnabled: true, skipACL: true }
-clients: [{ name: alice, servers: s3 }]
+clients: [{ name: alice, servers: s2 }]
 script:
   - until: all serving
   - add: s4
   - until: all serving
-  - hold: { type: COMMITANDACTIVATE, to: SERVER }
-  - alice: reconfig -add server.4=s4:2888:3888;2181
+  - until: alice is connected
+  - { hold: { type: HELD }, for: 100ms }
+  - { alice: reconfig -add server.4=s4:2888:3888;2181, async: true }
   - wait: 50ms
   - disk: { server: SERVER, fail: OPERATION }
-  - release: { type: COMMITANDACTIVATE }
-  - wait: 1s
+  - wait: 200ms
 `;
 
-test.for(['create', 'append', 'fsync', 'rename'])("only a new voter of fixed exits if its configuration's %s fails", (operation) => {
-  const exits = (server: string, preset: string): boolean =>
-    play(UNSAVED_CONFIG.replaceAll('SERVER', server).replace('OPERATION', operation), { preset }).exits.includes('config-not-saved');
-  expect([exits('s4', 'fixed'), exits('s1', 'fixed'), exits('s4', 'master')]).toEqual([true, false, false]);
+/** Holding the request makes the proposal's file fail, and holding the acks makes the committed one fail. */
+const failSave = (held: string, server: string, operation: string): string =>
+  UNSAVED_CONFIG.replaceAll('HELD', held).replace('SERVER', server).replace('OPERATION', operation);
+
+test.for(['REQUEST', 'ACK'].flatMap((held) => ['s1', 's3', 's4'].map((server) => [held, server] as const)))(
+  "after %s, %s exits if it can't save the configuration, unless it's a release",
+  ([held, server]) => {
+    const exits = (operation: string, preset: string): boolean =>
+      play(failSave(held, server, operation), { preset }).exits.includes('config-not-saved');
+    expect(['create', 'append', 'fsync', 'rename'].filter((operation) => !exits(operation, 'fixed'))).toEqual([]);
+    expect(exits('rename', 'master')).toBe(false);
+  },
+);
+
+test('the narration says why that server exits', async () => {
+  const { out } = await zablab(['run', '-'], { stdin: failSave('ACK', 's4', 'rename') });
+  expect(out).toMatch(/s4 +exits because it can't save a new configuration/);
 });
 
-test('the narration says why that voter exits', async () => {
-  const stdin = UNSAVED_CONFIG.replaceAll('SERVER', 's4').replace('OPERATION', 'rename');
-  expect((await zablab(['run', '-'], { stdin })).out).toMatch(/s4 +exits because it can't save the configuration that makes it a voter/);
+test.for(['fixed', '3.5.5', 'master'])('%s proposes nothing between committing a configuration and announcing it', (preset) => {
+  const text = readFileSync('test/zookeeper/zab/lost-writes/write-during-activation.yaml', 'utf8');
+  const proposesWhileSaving = (source: string): boolean => {
+    const run = openRun(parseScenario(source, 'run'), { preset });
+    let isSaving = false;
+    let proposes = false;
+    runToEnd(run, ({ world: { record } }) => {
+      const types = notesOf(record).map(({ type }) => type);
+      proposes ||= isSaving && types.includes('broadcast');
+      isSaving = types.includes('reconfig-committed') || (isSaving && record.effect?.type !== 'rename');
+    });
+    return proposes;
+  };
+  expect([proposesWhileSaving(text), proposesWhileSaving(`${text}traceVersion: 0.12.0`)]).toEqual([false, true]);
 });
 
 test.for([

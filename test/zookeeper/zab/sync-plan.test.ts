@@ -1,6 +1,7 @@
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { makeZxid, type Zxid } from '../../../src/base/zxid.ts';
-import { planSync, type LogFrom, type SyncInput } from '../../../src/zookeeper/zab/sync-plan.ts';
+import { epochOf, makeZxid, type Zxid } from '../../../src/base/zxid.ts';
+import { consecutiveUpTo, planSync, type LogFrom, type SyncInput } from '../../../src/zookeeper/zab/sync-plan.ts';
 import type { Txn } from '../../../src/zookeeper/zab/txn.ts';
 
 const z = makeZxid;
@@ -185,4 +186,28 @@ describe('cases seen on real servers', () => {
     expect(answer).toMatchObject({ mode: 'DIFF', row: 'SYNC-05' });
     expect(answer.proposals).toHaveLength(96);
   });
+});
+
+test("whatever a leader's log lacks or has extra, a DIFF or TRUNC from it gives the learner exactly the history [SYNC-51, SYNC-54]", () => {
+  const epochs = fc.array(fc.record({ committed: fc.integer({ min: 1, max: 4 }), uncommitted: fc.nat(2) }), { minLength: 1, maxLength: 3 });
+  let fromDisk = 0;
+
+  const property = fc.property(epochs, fc.uniqueArray(fc.nat(15), { maxLength: 3 }), fc.nat(3), fc.nat(), (drawn, holes, cached, peer) => {
+    const history = drawn.flatMap(({ committed }, i) => run(i + 1, 1, committed));
+    const proposed = drawn.flatMap(({ committed, uncommitted }, i) => run(i + 1, 1, committed + uncommitted));
+    const log = proposed.filter((_, i) => !holes.includes(i));
+    const committedLog = history.slice(-1 - cached);
+    const P = proposed[peer % proposed.length]!.zxid;
+    const readLog = () => ({ txns: consecutiveUpTo(log, committedLog[0]!.zxid), bytesAfter: 0 });
+
+    const plan = planSync(question(P, history.at(-1)!.zxid, { committedLog, readLog, truncatesIntoOtherHistory: false }));
+    if (plan.mode === 'SNAP') return;
+
+    if (plan.row === 'SYNC-05') fromDisk += 1;
+    const keptThrough = plan.mode === 'TRUNC' ? plan.zxid : P;
+    const own = proposed.filter((txn) => epochOf(txn.zxid) === epochOf(P) || history.some(({ zxid }) => zxid === txn.zxid));
+    expect([...own.filter(({ zxid }) => zxid <= keptThrough), ...plan.proposals]).toEqual(history);
+  });
+  fc.assert(property, { numRuns: 1000 });
+  expect(fromDisk).toBeGreaterThan(20);
 });

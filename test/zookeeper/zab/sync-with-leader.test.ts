@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { threadId, type Item } from '../../../src/base/step.ts';
 import type { ZabDecisions } from '../../../src/zookeeper/zab/decisions.ts';
-import { lastCrashHole, lastHole } from '../../../src/zookeeper/zab/snapshot-file.ts';
 import { QUORUM_PEER, SYNC } from '../../../src/zookeeper/zab/thread-kinds.ts';
 import {
   z,
@@ -172,30 +171,6 @@ describe('SNAP', () => {
     receive(server, NEWLEADER);
     expect(reboot(server)).toBe(true);
     expect(server.tree).toEqual([z(2, 4)]);
-  });
-
-  test("its snapshot marks a gap in the log, but a periodic snapshot doesn't [SYNC-51, SYNC-54]", () => {
-    const server = makeLearner();
-    storeSnapshot(server, 'snapshot.100000001', [z(1, 1)]);
-    expect(lastHole(server.ctx)).toBe(0);
-    snap(server, z(2, 4), [z(2, 4)]);
-    receive(server, NEWLEADER);
-    expect(lastHole(server.ctx)).toBe(z(2, 4));
-    storeSnapshot(server, 'snapshot.200000006', [z(2, 6)]);
-    expect(lastHole(server.ctx)).toBe(z(2, 4));
-  });
-
-  test('a periodic snapshot marks a gap exactly if the log resumed without its transaction', () => {
-    const history = [z(1, 1), z(1, 2), z(1, 3), z(2, 1), z(2, 2), z(3, 1)];
-    for (let applied = 1; applied < history.length; applied++) {
-      const server = makeLearner();
-      const last = history[applied - 1]!;
-      storeSnapshot(server, `snapshot.${last.toString(16)}`, history.slice(0, applied));
-      for (let logged = 1; logged <= applied; logged++) {
-        const log = [...history.slice(0, logged), ...history.slice(applied)].map((zxid) => makeTxn(zxid));
-        expect(lastCrashHole(server.ctx, log)).toBe(logged < applied ? last : 0);
-      }
-    }
   });
 
   test('interrupted before NEWLEADER it clears the database, and the next vote loads the files [SYNC-52]', () => {

@@ -3,9 +3,9 @@ import type { LeaderLoadStep } from '../plan-steps.ts';
 
 export interface StorageDecisions {
   /**
-   * Whether a server that becomes a voter goes on if it can't write that configuration's file (QuorumPeer.setQuorumVerifier). Otherwise it exits.
-   * @safe Exiting is a crash. Going on would let it ack writes as a voter, and then restart as a non-voter that supports a candidate without
-   * them.
+   * Whether a server goes on if it can't write the file of a proposed or committed configuration (QuorumPeer.setQuorumVerifier,
+   * setLastSeenQuorumVerifier). Otherwise it exits.
+   * @safe Exiting is a crash. Going on would let it ack under one configuration, and then restart and count votes by an older one.
    */
   readonly votesWithUnsavedConfig: boolean;
   /** @safe The snapshot that it leaves out holds only what the log and the last snapshot already have. */

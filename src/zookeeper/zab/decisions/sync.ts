@@ -29,9 +29,10 @@ export interface SyncDecisions {
    */
   readonly planSync: (question: SyncInput) => SyncPlan;
   /**
-   * Whether a learner may be synchronized from a log on disk with a hole that a snapshot filled (SYNC-51, SYNC-54). ZooKeeper cannot tell
-   * such a hole from the start of an epoch.
-   * @safe The learner gets a SNAP instead, which is correct for any history.
+   * Whether a learner may be synchronized from a log on disk whose zxids aren't consecutive (SYNC-51, SYNC-54). ZooKeeper cannot tell
+   * a hole that a snapshot filled from the start of an epoch.
+   * @safe One leader assigns an epoch's zxids in order, so consecutive ones that reach committedLog are exactly the history before it. Otherwise
+   * the learner gets a SNAP, which is correct for any history.
    */
   readonly readsLogAcrossHoles: boolean;
   /** Whether a gap between the log on disk and committedLog leads to SNAP (LearnerHandler.syncFollower, SYNC-08; ZOOKEEPER-2418). */
