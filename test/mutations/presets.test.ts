@@ -86,7 +86,7 @@ test('every decision point is edited by a mutation or has a listed exception', (
   const points = Object.entries(BUG_FREE_DECISIONS).flatMap(([layer, decisions]) =>
     Object.keys(decisions).map((name) => `${layer}.${name}`),
   );
-  expect(points.filter((point) => !edited.has(point))).toEqual(Object.keys(UNEDITED));
+  expect(points.filter((point) => !edited.has(point)).toSorted()).toEqual(Object.keys(UNEDITED).toSorted());
 });
 
 test('the edits of one mutation can build on those of another', () => {

@@ -143,22 +143,19 @@ function arrivalAfterBurstMs(rates: readonly string[], seed: number): number {
 
 const SEEDS = Array.from({ length: repeats(100, 12) }, (_, i) => i + 1);
 
-test.for(['90%', '99%', '99% 80%', '95% 90% 85%'])(
-  'after bursts of %s, writes wait longer only as the loss rises',
-  (burst) => {
-    const rates = burst.split(' ');
-    const shares = ['0%', '0.1%', '1%', '10%', '40%'].map((rate) => {
-      // TCP's next timeout ends within this time.
-      const isPrompt = (seed: number): boolean => arrivalAfterBurstMs([...rates, rate], seed) < 1200 * rates.length;
-      return SEEDS.filter(isPrompt).length / SEEDS.length;
-    });
+test.for(['90%', '99%', '99% 80%', '95% 90% 85%'])('after bursts of %s, writes wait longer only as the loss rises', (burst) => {
+  const rates = burst.split(' ');
+  const shares = ['0%', '0.1%', '1%', '10%', '40%'].map((rate) => {
+    // TCP's next timeout ends within this time.
+    const isPrompt = (seed: number): boolean => arrivalAfterBurstMs([...rates, rate], seed) < 1200 * rates.length;
+    return SEEDS.filter(isPrompt).length / SEEDS.length;
+  });
 
-    expect(shares).toEqual(shares.toSorted((a, b) => b - a));
-    expect(shares[0]).toBe(1);
-    expect(shares[2]).toBeGreaterThan(0.9);
-    expect(shares[4]).toBeLessThan(0.9);
-  },
-);
+  expect(shares).toEqual(shares.toSorted((a, b) => b - a));
+  expect(shares[0]).toBe(1);
+  expect(shares[2]).toBeGreaterThan(0.9);
+  expect(shares[4]).toBeLessThan(0.9);
+});
 
 test('a packet that waits for its retransmission meets a loss that has risen since', () => {
   const countLate = (rate: string): number =>
