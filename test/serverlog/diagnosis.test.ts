@@ -49,16 +49,20 @@ test.for(readdirSync(`${SAMPLES}faults`))('%s gets the right diagnosis', (file) 
 });
 
 describe('incidents recorded on three real servers', () => {
-  test.for<[string, string | undefined]>([
+  test.for<[name: string, title: string | undefined, unknownKinds?: number]>([
     ['start', undefined],
     ['leader-killed', 'The leader, s3, stopped or was killed'],
     ['leader-frozen', 'The leader, s3, froze for at least 20 seconds'],
     ['cut-off', 'The leader, s3, was cut off from its followers'],
     ['disk-full', "s2's disk is full"],
     ['session-expires', 's3 expires session 0x100002f8e050000 after 4000 ms without a heartbeat'],
-  ])('%s', ([name, title]) => {
+    // These have port probes, slow fsyncs, and clients that come and go.
+    ['busy-leader-frozen', 'The leader, s3, froze for at least 13 seconds', 1],
+    ['busy-disks-stall', "s2's disk stalled: an fsync took 12000 ms", 3],
+    ['busy-follower-killed', "s1 left the ensemble and didn't come back"],
+  ])('%s', ([name, title, unknownKinds = 0]) => {
     const { rootCause, unrecognized, caveats } = reportOn([readFileSync(`${SAMPLES}incidents/${name}.txt.gz`)]);
-    expect([rootCause?.title, unrecognized, caveats]).toEqual([title, [], []]);
+    expect([rootCause?.title, unrecognized.length, caveats]).toEqual([title, unknownKinds, []]);
   });
 
   test('the evidence for a frozen leader quotes all three logs', () => {

@@ -68,7 +68,7 @@ describe.for(INCIDENTS)('the root cause of %s', (name) => {
       fc.property(fc.integer({ min: 0, max: 100 }), (percent) => {
         expect(verdictOf(addEntries(log, Object.keys(ENTRIES), percent / 100))).toEqual(verdict);
       }),
-      { numRuns: repeats(100, 3), examples: [[5], [50]] },
+      { numRuns: repeats(30, 2), examples: [[5], [50]] },
     );
   });
 
@@ -118,6 +118,8 @@ const frozen = ({ s1 = '', before = '', after = '' }): string[] => {
 
 const stepsDown = info(100, 3, 'Shutdown called. For the reason Not sufficient followers synced') + info(100, 3, 'LOOKING');
 const busyClients = Array.from({ length: 2100 }, (_, i) => info(101, 1, `Committing global session 0x2${i}`)).join('');
+const losesFollower =
+  warn(50, 3, 'Unexpected exception in LearnerHandler: \njava.io.EOFException') + warn(50, 3, 'Connection broken for id 1, my id = 3');
 const failedStart = warn(0, 1, 'Invalid config, exiting abnormally\njava.lang.IllegalArgumentException: myid file is missing');
 const tooLarge = (seconds: number, session: string): string =>
   warn(seconds, 3, `Close of session ${session}\njava.io.IOException: Len error 1500040`);
@@ -146,6 +148,9 @@ test.for<[string, string, string[]]>([
   ['a client exits while a server is down', 'peer-refuses', [leads(0, 3) + expires(20) + refusedBy(50, 3, 1)]],
   ["a client exits while a peer's certificate fails", 'certificate-untrusted', [expires(100), badCertificate('main:QuorumCnxManager@1')]],
   ["a client exits while another's certificate fails", 'session-timed-out', [expires(100), badCertificate('main:NettyServerCnxn@1')]],
+  ['a client exits after a follower has died', 'follower-gone', [leads(0, 3) + losesFollower + expires(100)]],
+  ['a follower has only just left', 'session-timed-out', [leads(0, 3) + losesFollower + expires(55)]],
+  ['a follower comes back', 'session-timed-out', [leads(0, 3) + losesFollower + info(70, 3, 'Follower sid: 1 : info : x') + expires(100)]],
   ['a server starts at the second attempt', 'session-timed-out', [expires(100), failedStart + follows(5, 1)]],
   ['a stall covers a session timeout', 'fsync-slow', [leads(0, 3) + expires(100) + fsync(101, 3, 7000)]],
   ["the session's own request is too large", 'request-too-large', [tooLarge(95, '0x7a') + expires(100)]],

@@ -1,6 +1,7 @@
 /** Ranks what the logs show, and picks the likely root cause. */
 import { RULE_WEIGHTS } from '../rules/rule.ts';
 import type { LogTimeline } from '../timeline.ts';
+import { findDeparture } from './departures.ts';
 import { findEpisodes } from './episodes.ts';
 import type { Finding } from './finding.ts';
 import { findLeaderLosses, leaderLossFindings } from './leader-loss.ts';
@@ -22,17 +23,18 @@ export function diagnose(timeline: LogTimeline): Diagnosis {
   const losses = findLeaderLosses(timeline);
   const sharedIds = duplicateIdFindings(servers);
   const standalones = standaloneFindings(servers, faults);
-  const combined = [...sharedIds, ...standalones, ...leaderLossFindings(losses)];
+  const departure = findDeparture(servers, faults);
+  const combined = [...sharedIds, ...standalones, ...leaderLossFindings(losses), ...(departure === null ? [] : [departure])];
 
   const explained = new Set(combined.flatMap(({ explains }) => explains ?? []));
   const unexplained = faults.filter(({ match }) => !explained.has(match.rule.id));
-  const { reports, causes } = findOutage(losses, unexplained);
+  const { findingIds, reports, causes } = findOutage(losses, departure, unexplained);
   const single = ruleFindings(sightings, new Set([...reports, ...causes])).filter(({ id }) => !explained.has(id));
 
   // Servers that share an ID can cause any outage, but a standalone server can't bring down the others' leader.
   const misconfigurations = losses.length > 0 ? sharedIds : [...sharedIds, ...standalones];
   const causeIds = new Set([...misconfigurations.map(({ id }) => id), ...causes.map(({ match }) => match.rule.id)]);
-  const outageIds = new Set([...losses.map(({ finding }) => finding.id), ...reports.map(({ match }) => match.rule.id)]);
+  const outageIds = new Set([...findingIds, ...reports.map(({ match }) => match.rule.id)]);
   const findings = [...combined, ...single].sort(
     (a, b) => rankOf(a) - rankOf(b) || Number(causeIds.has(b.id)) - Number(causeIds.has(a.id)) || a.atMs - b.atMs,
   );

@@ -2,10 +2,13 @@
 import { syncLimitMs } from '../states.ts';
 import { periodAt, type LoggedServer } from '../timeline.ts';
 import { isOver, recoveryMs, TRANSIENT_MS_MAX, type Fault } from './episodes.ts';
+import type { Finding } from './finding.ts';
 import type { DiagnosedLoss } from './leader-loss.ts';
 
 export interface Outage {
-  /** The entries that show the outage, apart from those in a diagnosed loss of the leader. */
+  /** The findings that show the outage by combining entries. */
+  readonly findingIds: readonly string[];
+  /** The entries that show it on their own. */
   readonly reports: readonly Fault[];
   readonly causes: readonly Fault[];
 }
@@ -23,7 +26,7 @@ const DEFAULT_TIMEOUT_MS = 10_000;
 const REACTION_MS = 1000;
 
 /** Looks for a lost leader, or else a server that's out of the quorum, or else an ended session. */
-export function findOutage(losses: readonly DiagnosedLoss[], all: readonly Fault[]): Outage {
+export function findOutage(losses: readonly DiagnosedLoss[], departure: Finding | null, all: readonly Fault[]): Outage {
   const faults = all.filter(({ match: { rule } }) => rule.weight !== 'symptom' && rule.weight !== 'harmless');
   const stalls = faults.filter(({ match }) => match.rule.isStall === true);
   const failures = faults.filter(takesServerOut);
@@ -33,18 +36,19 @@ export function findOutage(losses: readonly DiagnosedLoss[], all: readonly Fault
   if (losses.length > 0 || stepDowns.length > 0) {
     const isCause = (fault: Fault): boolean =>
       losses.some((loss) => couldCostLeader(fault, loss)) || stepDowns.some((report) => couldLeadTo(fault, report));
-    return { reports: stepDowns, causes: suspects.filter(isCause) };
+    return { findingIds: losses.map(({ finding }) => finding.id), reports: stepDowns, causes: suspects.filter(isCause) };
   }
 
   const partings = all.filter(({ match }) => match.rule.ends === 'following');
-  if (failures.length > 0 || partings.length > 0) {
+  if (failures.length > 0 || partings.length > 0 || departure !== null) {
     const isCause = (stall: Fault): boolean => partings.some((report) => areLinked(stall, report) && couldLeadTo(stall, report));
-    return { reports: [...failures, ...partings], causes: stalls.filter(isCause) };
+    const findingIds = departure === null ? [] : [departure.id];
+    return { findingIds, reports: [...failures, ...partings], causes: stalls.filter(isCause) };
   }
 
   const sessionEnds = faults.filter(({ match }) => match.rule.ends === 'session');
   const isCause = (fault: Fault): boolean => sessionEnds.some((report) => reachesSession(fault, report) && couldLeadTo(fault, report));
-  return { reports: sessionEnds, causes: faults.filter(isCause) };
+  return { findingIds: [], reports: sessionEnds, causes: faults.filter(isCause) };
 }
 
 /** Whether the fault kept a server from working in the ensemble. One that the server outlived didn't. */
