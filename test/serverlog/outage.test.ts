@@ -11,6 +11,7 @@ import { LOG_RULES } from '../../src/serverlog/rules/match.ts';
 import { REQUEST_RULES } from '../../src/serverlog/rules/requests.ts';
 import { SECURITY_RULES } from '../../src/serverlog/rules/security.ts';
 import { incidentViewModel } from '../../src/view/incident.ts';
+import { longBecause } from '../support/long-test.ts';
 import { inFullRun, repeats } from '../support/sample.ts';
 import { CLIENT_ENTRIES, SERVER_ENTRIES } from './harmless-entries.ts';
 import { logLine, reportOn, SAMPLES } from './read.ts';
@@ -73,7 +74,7 @@ describe.for(INCIDENTS)('the root cause of %s', (name) => {
   });
 
   inFullRun(() => {
-    test('stays when any one harmless entry is added', () => {
+    test('stays when any one harmless entry is added', longBecause('it reads the incident twice for each entry'), () => {
       const { id } = verdictOf([log]);
       const changesIt = (entry: string): boolean => [0.05, 0.5].some((share) => verdictOf(addEntries(log, [entry], share)).id !== id);
       expect(Object.keys(ENTRIES).filter(changesIt)).toEqual([]);
@@ -129,6 +130,11 @@ const clientExpires = clientLine(timeAt(100), 'Unable to reconnect to ZooKeeper 
 
 test.for<[string, string, string[]]>([
   ["the leader's heap fills just before it dies", 'heap-full', killed({ s3: heapFull(98, 3) })],
+  [
+    'the leader dies of a full heap and restarts',
+    'heap-full',
+    killed({ s3: heapFull(98, 3) + info(110, 3, 'Starting quorum peer') + follows(111, 3) }),
+  ],
   ['the leader outlives a full heap', 'leader-stopped', killed({ s3: heapFull(20, 3) + opens(60, 3) })],
   ["a follower's heap fills before the leader dies", 'leader-stopped', killed({ s1: heapFull(98, 1) })],
   ["the next leader's heap fills later", 'leader-stopped', killed({ after: leads(101, 2) + heapFull(500, 2) })],
@@ -168,7 +174,11 @@ test.for<[string, string, string[]]>([
 });
 
 test('the root cause quotes the stall that led to the outage, even if another was longer', () => {
-  const logs = frozen({ before: fsync(60, 3, 50_000), after: fsync(120, 3, 30_000), s1: fsync(300, 1, 60_000) });
+  const logs = frozen({
+    before: fsync(60, 3, 50_000),
+    after: fsync(120, 3, 30_000),
+    s1: fsync(300, 1, 60_000) + warn(301, 1, SERVER_ENTRIES['too-many-connections']!),
+  });
   const { rootCause, others } = reportOn(logs);
   expect(rootCause).toMatchObject({ title: "s3's disk stalled: an fsync took 30000 ms", count: 3, evidence: [{ server: 's3' }] });
   expect(others[0]?.id).toBe('leader-frozen');
@@ -198,6 +208,7 @@ describe('standalone servers', () => {
     ['two start together', 'standalone-servers', [starts(0, 1), starts(2, 2)]],
     ['one runs beside a member', 'standalone-servers', [starts(30, 1), info(0, 2, 'LOOKING') + refusedBy(40, 2, 1)]],
     ['one runs alone', undefined, [starts(0, 1)]],
+    ['two files repeat one start', undefined, [starts(0, 1), starts(0, 2)]],
     ['one replaces another', undefined, [starts(0, 1), starts(600, 2)]],
     ['one joins the ensemble later', undefined, [starts(0, 1) + follows(60, 1), leads(0, 2)]],
     ["one runs while the others' leader dies", 'leader-stopped', [...killed({}), starts(50, 4)]],

@@ -1,7 +1,7 @@
 /** Finds a follower that's gone for good. While the others keep their quorum, they log only two closed connections, and never try to reach it. */
 import { formatTimeOfDay } from '../read/timestamp.ts';
 import { periodAt, type LoggedServer } from '../timeline.ts';
-import { isOver, type Fault } from './episodes.ts';
+import type { Fault } from './episodes.ts';
 import { roughDurationText, type Finding } from './finding.ts';
 
 /** Both connections of a process close within this time. */
@@ -12,19 +12,28 @@ const ABSENCE_MS_MIN = 10_000;
 /** Returns the first departure, or null if there is none. */
 export function findDeparture(servers: readonly LoggedServer[], faults: readonly Fault[]): Finding | null {
   const endMs = Math.max(...servers.filter(({ role }) => role === 'server').map(({ lastMs }) => lastMs));
+  const lastSeen = lastSeenTimes(servers);
   const closings = faults.filter(({ match }) => match.rule.id === 'follower-lost');
-  const isDeparture = (report: Fault): boolean => {
-    const { server, match, lastMs: atMs } = report;
-    if (match.rule.id !== 'election-link-lost' || isOver(report) || endMs - atMs < ABSENCE_MS_MIN) return false;
-    const isRunning = servers.some(({ sid, lastMs }) => sid === match.groups['sid'] && lastMs > atMs + CLOSING_MS);
+  const isDeparture = ({ server, match, lastMs: atMs }: Fault): boolean => {
+    if (match.rule.id !== 'election-link-lost' || endMs - atMs < ABSENCE_MS_MIN) return false;
+    const keepsLeading = [atMs, atMs + ABSENCE_MS_MIN].every((each) => periodAt(server, each)?.state === 'leading');
     const closesBoth = closings.some(
       (each) => each.server === server && each.firstMs - CLOSING_MS < atMs && atMs < each.lastMs + CLOSING_MS,
     );
-    return !isRunning && closesBoth && periodAt(server, atMs)?.state === 'leading';
+    return keepsLeading && closesBoth && (lastSeen.get(`s${match.groups['sid']}`) ?? -Infinity) <= atMs + CLOSING_MS;
   };
 
   const [report] = faults.filter(isDeparture).sort((a, b) => a.lastMs - b.lastMs);
   return report === undefined ? null : departureFinding(report, endMs);
+}
+
+/** Maps each server to its own last entry, or to the last time that another one heard from it. */
+function lastSeenTimes(servers: readonly LoggedServer[]): Map<string, number> {
+  const times = new Map(servers.map(({ name, lastMs }) => [name, lastMs]));
+  for (const { shows, about, atMs } of servers.flatMap(({ facts }) => facts)) {
+    if (shows === 'hears' || shows === 'follower') times.set(about, Math.max(atMs, times.get(about) ?? -Infinity));
+  }
+  return times;
 }
 
 function departureFinding({ server: leader, match, quote, lastMs }: Fault, endMs: number): Finding {

@@ -35,14 +35,13 @@ export function diagnose(timeline: LogTimeline): Diagnosis {
   const misconfigurations = losses.length > 0 ? sharedIds : [...sharedIds, ...standalones];
   const causeIds = new Set([...misconfigurations.map(({ id }) => id), ...causes.map(({ match }) => match.rule.id)]);
   const outageIds = new Set([...findingIds, ...reports.map(({ match }) => match.rule.id)]);
-  const findings = [...combined, ...single].sort(
+  const isInvolved = ({ id }: Finding): boolean => causeIds.has(id) || outageIds.has(id);
+  const ranked = [...combined, ...single].sort(
     (a, b) => rankOf(a) - rankOf(b) || Number(causeIds.has(b.id)) - Number(causeIds.has(a.id)) || a.atMs - b.atMs,
   );
+  const findings = [...ranked.filter(isInvolved), ...ranked.filter((finding) => !isInvolved(finding))];
 
-  const rootCause =
-    findings.find(({ id }) => causeIds.has(id) || outageIds.has(id)) ??
-    findings.find(({ weight }) => weight !== 'symptom' && weight !== 'harmless') ??
-    null;
+  const rootCause = findings.find((each) => isInvolved(each) || (each.weight !== 'symptom' && each.weight !== 'harmless')) ?? null;
   return { rootCause, others: findings.filter((finding) => finding !== rootCause) };
 }
 

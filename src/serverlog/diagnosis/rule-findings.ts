@@ -41,13 +41,11 @@ function findingOf(all: readonly Episode[], quoted: readonly Episode[]): Finding
       weight: rule.weight,
       title: text(rule.title),
       summary: text(rule.why ?? ''),
-      evidence: quoted
-        .slice(0, EVIDENCE_MAX)
-        .map((seen) => ({
-          server: seen.server.name,
-          text: evidenceText(text(rule.title, seen), seen, quoted.length),
-          quotes: [seen.quote],
-        })),
+      evidence: quoted.slice(0, EVIDENCE_MAX).map((seen) => ({
+        server: seen.server.name,
+        text: evidenceText(text(rule.title, seen), seen, quoted.length),
+        quotes: [seen.quote],
+      })),
       steps: (rule.steps ?? []).map((step) => text(step)),
       scenario: rule.scenario ?? null,
       bug: knownBugInRelease(rule, server.release),

@@ -72,8 +72,8 @@ export const REQUEST_RULES: readonly LogRule[] = [
     when: REFUSAL,
     // A server without any data is at 0x0 in either mode, so then only the client's zxid tells.
     only: ({ seen = '', zxid = '' }, { isMember }) => !isMember && IN_EPOCH_ZERO.test(zxid === '0x0' ? seen : zxid),
-    title: 'The servers may not form an ensemble: {who} is at {zxid} and refuses {address}, which has seen {seen}',
-    why: "Only a standalone server writes zxids with epoch 0. Either the client moves between servers that each have their own data, or a single server's data was reset.",
+    title: '{who} seems to run standalone, so the servers may not form an ensemble',
+    why: "It's at {zxid} and refuses {address}, which has seen {seen}. Only a standalone server writes in epoch 0. Either the client moves between servers that each have their own data, or a single server's data was reset.",
     steps: [JOIN_ADVICE, 'If there is only one server, restart the client. Also check that dataDir is on persistent storage.'],
   },
   {
