@@ -45,6 +45,7 @@ import { outOfOrderCommit } from './bugs/out-of-order-commit.ts';
 import { findCustomMutation, isCustomMutation, customMutations } from './custom-mutations.ts';
 import { pendingAclIgnored } from './bugs/pending-acl-ignored.ts';
 import { pendingChildUncounted } from './bugs/pending-child-uncounted.ts';
+import { pendingConfigSkipped } from './bugs/pending-config-skipped.ts';
 import { pr1848 } from './bugs/pr-1848.ts';
 import { pr1930 } from './bugs/pr-1930.ts';
 import { pr1993 } from './bugs/pr-1993.ts';
@@ -277,6 +278,7 @@ export const MUTATIONS: readonly Mutation[] = [
   promotedObserverSkipsLog,
   ackedWriteNeverCommits,
   unsavedConfig,
+  pendingConfigSkipped,
   ackBeforeFsync,
   commitWithMinority,
   oldQuorumOnly,

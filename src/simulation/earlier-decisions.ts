@@ -27,6 +27,7 @@ const EARLIER_RULES: readonly EarlierRules[] = [
   { before: 'reconfig-hangs', zab: { overlooksAckedWrite: true, leavesEmptyVoteUnanswered: true } },
   { before: 'upgraded-sessions', server: { takesEndedSessionForLocal: true, upgradeResetsOwner: true } },
   { before: 'observer-beside-bugs', onlyIf: hasFollowerLogBug, zab: { promotedObserverSkipsLog: true } },
+  { before: 'config-order', zab: { skipsPendingConfig: true } },
   // joiner-blocks-election included unsaved-config.
   { before: 'saved-configs', onlyIf: ({ zab }) => zab.nonVoterRejectsShorterLog, zab: { votesWithUnsavedConfig: true } },
 ];

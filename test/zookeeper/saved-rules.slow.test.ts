@@ -56,6 +56,8 @@ test.for([
   ['write-during-activation', 'I-LOSS'],
   ['unsaved-config', 'I-LEAD'],
   ['joiner-unsaved-config', 'I-LEAD'],
+  ['skipped-config', 'I-CFG'],
+  ['uninformed-voter', 'I-LOSS'],
   ['burst-of-loss', null],
 ])('the link %s from 0.12.0 keeps its trace and its verdict', async ([name, violated]) => {
   const { link } = (await readFragment(kept(`${name}-0.12.0.fragment`).trim()))!;

@@ -51,7 +51,7 @@ function refusalOf({ ctx, sessionCheck }: Prep, { curConfigId }: Reconfig): Erro
 function configAfter(prep: Prep, operation: Reconfig): QuorumConfig | ErrorCode {
   try {
     const { servers, groups } = membersAfter(prep, operation);
-    return makeConfig(servers, groups, prep.zxid);
+    return { ...makeConfig(servers, groups, prep.zxid), follows: currentConfig(prep.ctx).version };
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     return error.type === 'ConfigException' ? 'BADARGUMENTS' : 'MARSHALLINGERROR';

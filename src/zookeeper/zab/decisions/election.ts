@@ -36,8 +36,8 @@ export interface ElectionDecisions {
   /**
    * Whether a follower that isn't a voter rejects candidates with an older history, although it can't be one itself
    * (FastLeaderElection.getInitLastLoggedZxid, ELEC-11). A pending configuration may need its vote.
-   * @safe Whatever commits before a new voter has activated its configuration is also on a quorum of the old voters, whose votes every candidate
-   * needs too. Once it has, it's a voter, and its notifications bring the candidates that configuration.
+   * @safe A new voter's ack counts without a quorum of the old voters only once it has saved its configuration: a leader announces that before it
+   * proposes, and a new one refuses learners that lack it. Until then, what it acked is on a quorum of the old voters, which every candidate needs.
    */
   readonly nonVoterRejectsShorterLog: boolean;
   /**

@@ -19,6 +19,12 @@ export interface SyncDecisions {
    */
   readonly activatesProposedConfig: boolean;
   /**
+   * Whether a syncing learner records a proposed configuration before it has activated the previous one (Learner.syncWithLeader). Otherwise it
+   * leaves its leader, and learns that one in an election.
+   * @safe A learner may leave at any time. Its pending configuration then always follows the one in force, so it never skips a quorum.
+   */
+  readonly skipsPendingConfig: boolean;
+  /**
    * Whether the leader looks up the learner's last zxid in its history (LearnerHandler.queueCommittedProposals, SYNC-12). If the zxid is missing
    * there, TRUNC or SNAP follows instead of DIFF.
    */
@@ -110,6 +116,7 @@ export const FIXED_SYNC: SyncDecisions = {
   comparesLearnerWith: 'last-processed',
   activatesDuringSync: 'every',
   activatesProposedConfig: false,
+  skipsPendingConfig: false,
   looksForPeerZxid: true,
   planSync,
   readsLogAcrossHoles: false,
