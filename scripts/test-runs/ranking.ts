@@ -24,7 +24,10 @@ export function chooseTests(tests: readonly string[], evidence: Evidence, second
   const history = scoreHistory(tests, evidence);
   const ranked = tests
     .filter((test) => !changed.has(test))
-    .map((test) => ({ test, value: (scoreImports(test, evidence) + (history.get(test) ?? 0)) / Math.sqrt(costOf(test) + 2) }))
+    .map((test) => {
+      const score = scoreImports(test, evidence) + scoreFolder(test, evidence) + (history.get(test) ?? 0);
+      return { test, value: score / Math.sqrt(costOf(test) + 2) };
+    })
     .filter(({ value }) => value > 0)
     .toSorted((a, b) => b.value - a.value);
 
@@ -61,6 +64,12 @@ function scoreImports(test: string, { changed, importsOf }: Evidence): number {
   }
 
   return [...changed].reduce((sum, path) => sum + (weights.get(path) ?? 0), 0);
+}
+
+/** The folders of `test` mirror those of `src`, and `web`. Sharing one counts more than an import through two other files. */
+function scoreFolder(test: string, { changed }: Evidence): number {
+  const folder = `${test.split('/')[1]}/`;
+  return [...changed].some((path) => path.replace(/^src\//, '').startsWith(folder)) ? 0.01 : 0;
 }
 
 /** Scores the tests that earlier commits changed along with the same files. Browser tests import little, so this is how they're found. */

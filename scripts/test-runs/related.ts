@@ -1,6 +1,7 @@
 // `npm run test:related -- [BASE]`: runs the quick tier, every changed test file, and the long files that the changes since BASE are most likely to
 // break. It's a guess, so CI still runs everything.
 
+import { availableParallelism } from 'node:os';
 import { costOf, readDurations, sumCosts } from '../../test/support/durations.ts';
 import { listTestFiles, tierOf } from '../../test/support/tiers.ts';
 import { git, gitPaths, listUntracked, runVitest } from './commands.ts';
@@ -10,6 +11,9 @@ import { chooseTests, makeImportReader } from './ranking.ts';
 const BUDGET_SECONDS = 150;
 const COMMITS_READ = 1500;
 const DEFAULT_BASES = ['origin/HEAD', 'origin/main', 'main', 'HEAD'];
+
+/** Every process compiles the simulator, which so few files repay only with one process per core. Passing files get one line each. */
+const LONG_OPTIONS = [`--maxWorkers=${availableParallelism()}`, '--silent=passed-only', '--slowTestThreshold=600000'];
 
 const USAGE = `Usage: npm run test:related -- [BASE]
 Runs the quick tier, and the long test files that your changes since BASE are most likely to break. BASE is a branch or commit (default: main).`;
@@ -49,7 +53,7 @@ function main([given, ...others]: readonly string[]): number {
   if (chosen.length > 0) console.log(`\nThe quick tier passed. Now running ${chosen.length} of the long files.`);
 
   // Without a file, Vitest would run them all.
-  const status = chosen.length === 0 ? 0 : runVitest(chosen);
+  const status = chosen.length === 0 ? 0 : runVitest([...LONG_OPTIONS, ...chosen]);
 
   const percent = Math.round(100 * (1 - sumCosts(durations, chosen) / sumCosts(durations, long)));
   console.log(

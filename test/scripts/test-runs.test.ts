@@ -54,6 +54,21 @@ test('a changed test always runs, and the others follow by history and by the di
   expect(choose(999)).toEqual(['test/edited', 'test/browser', 'test/near', 'test/far']);
 });
 
+test('a test in the folder that mirrors a change goes before one that only imports it from afar', () => {
+  const imports: Record<string, string[]> = { 'test/lab/far': ['src/a'], 'src/a': ['src/b'], 'src/b': ['src/experiment/harm'] };
+  const evidence = {
+    changed: new Set(['src/experiment/harm']),
+    commits: [],
+    importsOf: (path: string) => imports[path] ?? [],
+    costOf: () => 10,
+  };
+
+  expect(chooseTests(['test/lab/far', 'test/lab/other', 'test/experiment/own'], evidence, 999)).toEqual([
+    'test/experiment/own',
+    'test/lab/far',
+  ]);
+});
+
 test('imports include lazy ones, but not those of types', () => {
   const imports = makeImportReader()('src/library/timeout.ts');
   expect(imports).toEqual(expect.arrayContaining(['src/library/errors.ts', 'src/library/explanations.ts']));
