@@ -188,7 +188,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test('undo restores an unrun draft after another scenario is opened', async () => {
+  test('undo restores an unrun draft after another scenario is opened', EDITS, async () => {
     const page = await openAt(100);
     await openScript(page);
     await rewrite(page, 'name: precious\n');

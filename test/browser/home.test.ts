@@ -6,7 +6,7 @@ import { FULL_COURSE } from '../support/course.ts';
 import { inFullRun, sampleOf } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { INTERACTS } from './long-reasons.ts';
+import { INTERACTS, PLAYS, SCANS } from './long-reasons.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { saveScreenshot, workbench } from './workbench.ts';
 import { HOME_TEXT, BUG_FILMSTRIP_TEXT, VERDICT_TEXTS } from '../../web/text/home.ts';
@@ -147,7 +147,7 @@ suite('browser', findChromium(), (chromium) => {
     });
   });
 
-  test("killing the leader before the write is confirmed doesn't count as an attempt", async () => {
+  test("killing the leader before the write is confirmed doesn't count as an attempt", PLAYS, async () => {
     const page = await open();
     await press(page, 'Write your own note');
     await press(page, 'Save it');
@@ -159,7 +159,7 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   describe.for(sampleOf(SCREENS, 1))('%s, %i wide', ([colorScheme, width, height]) => {
-    test("the home page passes axe, doesn't overflow, and skips no step with reduced motion", async () => {
+    test("the home page passes axe, doesn't overflow, and skips no step with reduced motion", SCANS, async () => {
       const page = await open('', { colorScheme, viewport: { width, height }, reducedMotion: 'reduce' });
       const found = await accessibilityViolations(page);
       await press(page, 'Kill the leader');

@@ -34,7 +34,7 @@ suite('browser', findChromium(), (chromium) => {
     });
   });
 
-  test("Story names the servers in a guide's question, points, and answer", async () => {
+  test("Story names the servers in a guide's question, points, and answer", INTERACTS, async () => {
     const page = await open('#s=failures/half-done-write-lost', { reducedMotion: 'reduce' });
     await page.locator('.story-point', { hasText: 's3 restarts with the write in its log.' }).waitFor();
 

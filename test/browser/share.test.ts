@@ -10,7 +10,7 @@ import { readFragment, writeFragment } from '../../src/scenario/share/fragment.t
 import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { EDITS, RELOADS, SCANS } from './long-reasons.ts';
+import { EDITS, INTERACTS, RELOADS, SCANS } from './long-reasons.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { serveFolder } from './static-host.ts';
 import {
@@ -286,7 +286,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('which doesn’t exist').waitFor();
   });
 
-  test("the browser's Back button returns to the previous scenario at the event where it was left", async () => {
+  test("the browser's Back button returns to the previous scenario at the event where it was left", INTERACTS, async () => {
     const page = await openAt(650, 'failures/leader-crash');
     await page.waitForFunction(() => location.hash.includes('&e=650&'));
     const entries = (): Promise<number> => page.evaluate(() => history.length);
@@ -308,7 +308,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test('over plain HTTP, where there is no clipboard, the link is selected for manual copying', async () => {
+  test('over plain HTTP, where there is no clipboard, the link is selected for manual copying', RELOADS, async () => {
     const context = await bench.browser.newContext();
     const elsewhere = 'http://classroom.example/';
     await context.route(`${elsewhere}**`, async (route) => {

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
+import { INTERACTS } from './long-reasons.ts';
 import { dropText, workbench } from './workbench.ts';
 
 const SLIPS = `name: Two slips
@@ -17,7 +18,7 @@ script:
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
 
-  test('warnings appear beside the verdict', async () => {
+  test('warnings appear beside the verdict', INTERACTS, async () => {
     const page = await bench.openAt(100);
     await dropText(page, SLIPS);
     await page.getByRole('button', { name: '2 warnings' }).click();

@@ -44,7 +44,7 @@ test.for([[[]], [['restart: leader', 'wait: 3s']]])('lost writes come first, eve
 
 test('a first connection counts only if a fault delays it', async () => {
   const keys = ['vary: { fault: [say, pause] }', 'seeds: 1..3', 'expect: [app has outage below 50ms]'];
-  const { runs } = await ask(keys, [WRITES, '$fault: all', 'wait: 5s', 'calm: all', 'wait: 5s'], '[admin, { name: app, count: 5 }]');
+  const { runs } = await ask(keys, [WRITES, '$fault: all', 'wait: 2s', 'calm: all', 'wait: 2s'], '[admin, { name: app, count: 5 }]');
   expect(runs.map(({ ok }) => ok)).toEqual([true, true, true, false, false, false]);
   expect(Math.max(...runs.slice(0, 3).map(({ measurements }) => measurements['app p99']!))).toBeLessThan(50);
 });

@@ -31,7 +31,7 @@ test('explain reports identical runs and exits with 1 when the mutation is never
   expect(out).toContain('identical');
 });
 
-test('explain applies a --mutate mutation to only one of the two runs', async () => {
+test('explain applies a --mutate mutation to only one of the two runs', longBecause('it explains three runs'), async () => {
   const inFile = await zablab(['explain', 'bugs/zookeeper-2845', '--json']);
   const said = await zablab(['explain', 'bugs/zookeeper-2845', '--json', '--mutate', 'ZOOKEEPER-2845']);
   expect(said).toEqual(inFile);

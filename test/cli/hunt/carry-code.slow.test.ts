@@ -63,22 +63,30 @@ test.for([
   expect(Object.values(parseScenario(saved, 'saved').document.code ?? {})).toEqual([source]);
 });
 
-test('shrink and explore say in their JSON that the code is included', async () => {
-  const file = join(newFolder(), 'mine.mjs');
-  writeFileSync(file, `export const commitNeedsPending = true, keepsPendingAfterNewLeader = false, ${EARLY_START};`);
-  const { violation } = JSON.parse((await zablab(['explore', 'models/joining-follower', '--bug', file, '--json'])).out);
-  const shrunk = JSON.parse((await zablab(['shrink', '-', '--bug', file, '--json'], { stdin: violation.repro })).out);
-  expect([violation.includesCode, shrunk.includesCode]).toEqual([true, true]);
-});
+test(
+  'shrink and explore say in their JSON that the code is included',
+  longBecause("it explores a model and minimizes the result, with the user's code in the sandbox"),
+  async () => {
+    const file = join(newFolder(), 'mine.mjs');
+    writeFileSync(file, `export const commitNeedsPending = true, keepsPendingAfterNewLeader = false, ${EARLY_START};`);
+    const { violation } = JSON.parse((await zablab(['explore', 'models/joining-follower', '--bug', file, '--json'])).out);
+    const shrunk = JSON.parse((await zablab(['shrink', '-', '--bug', file, '--json'], { stdin: violation.repro })).out);
+    expect([violation.includesCode, shrunk.includesCode]).toEqual([true, true]);
+  },
+);
 
-test('the code that a scenario carries stays with it through explore and shrink', async () => {
-  const source = `export const commitNeedsPending = true, keepsPendingAfterNewLeader = false,\r\n  ${EARLY_START}; \n\n`;
-  const model = `${readBuiltInScenario('models/joining-follower')}mutations: [travels]\ncode: { travels: ${JSON.stringify(source)} }\n`;
-  const { violation } = JSON.parse((await zablab(['explore', '-', '--json'], { stdin: model })).out);
-  const shrunk = JSON.parse((await zablab(['shrink', '-', '--json'], { stdin: violation.repro })).out);
-  for (const { includesCode, repro } of [violation, shrunk])
-    expect([includesCode, Object.values(parseScenario(repro, 'saved').document.code ?? {})]).toEqual([true, [source]]);
-});
+test(
+  'the code that a scenario carries stays with it through explore and shrink',
+  longBecause("it explores a model and minimizes the result, with the user's code in the sandbox"),
+  async () => {
+    const source = `export const commitNeedsPending = true, keepsPendingAfterNewLeader = false,\r\n  ${EARLY_START}; \n\n`;
+    const model = `${readBuiltInScenario('models/joining-follower')}mutations: [travels]\ncode: { travels: ${JSON.stringify(source)} }\n`;
+    const { violation } = JSON.parse((await zablab(['explore', '-', '--json'], { stdin: model })).out);
+    const shrunk = JSON.parse((await zablab(['shrink', '-', '--json'], { stdin: violation.repro })).out);
+    for (const { includesCode, repro } of [violation, shrunk])
+      expect([includesCode, Object.values(parseScenario(repro, 'saved').document.code ?? {})]).toEqual([true, [source]]);
+  },
+);
 
 test("explore warns if the runs that it saves need the user's file", async () => {
   const folder = newFolder();
@@ -97,18 +105,22 @@ function expectHangReported({ code, out }: Ran): void {
   expect(code).toBe(1);
 }
 
-test('a rule that hangs during the search for harm ends it, and the broken rule is still reported', async () => {
-  const folder = newFolder();
-  const { found, mutations } = JSON.parse((await hunt('hangs.mjs', HANGS_LATER, '--runs', '100', '--json', '--out', folder)).out);
-  const { settings } = parseHuntOptions({ mutate: mutations }, null);
-  // The command's own watchdog would wait for half a minute.
-  const refined = await refineUntil({ found: found[0], settings, minimizes: true, deadlineMs: Infinity }, () => false, 600);
+test(
+  'a rule that hangs during the search for harm ends it, and the broken rule is still reported',
+  longBecause('it hunts, and then waits for the watchdog'),
+  async () => {
+    const folder = newFolder();
+    const { found, mutations } = JSON.parse((await hunt('hangs.mjs', HANGS_LATER, '--runs', '100', '--json', '--out', folder)).out);
+    const { settings } = parseHuntOptions({ mutate: mutations }, null);
+    // The command's own watchdog would wait for half a minute.
+    const refined = await refineUntil({ found: found[0], settings, minimizes: true, deadlineMs: Infinity }, () => false, 600);
 
-  const file = join(folder, 'hunt.json');
-  const json = JSON.parse(readFileSync(file, 'utf8'));
-  writeFileSync(file, JSON.stringify({ ...json, found: [{ ...refined, repro: json.found[0].repro }] }));
-  expectHangReported(await zablab(['hunt', '--merge', folder]));
-});
+    const file = join(folder, 'hunt.json');
+    const json = JSON.parse(readFileSync(file, 'utf8'));
+    writeFileSync(file, JSON.stringify({ ...json, found: [{ ...refined, repro: json.found[0].repro }] }));
+    expectHangReported(await zablab(['hunt', '--merge', folder]));
+  },
+);
 
 inFullRun(() => {
   test("the command's own watchdog ends a search for harm that hangs", async () => {

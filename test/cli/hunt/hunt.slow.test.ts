@@ -137,13 +137,15 @@ test(
 );
 
 test('hunt --merge reports the worst canary result and keeps unknown bugs separate', async () => {
+  const hunted = newFolder();
+  await zablab(['hunt', ...EARLY_FIND, '--out', hunted, ...ALONE]);
+  const json = huntJson.parse(JSON.parse(readFileSync(join(hunted, 'hunt.json'), 'utf8')));
+
   const folders = [newFolder(), newFolder()];
   for (const [i, folder] of folders.entries()) {
-    await zablab(['hunt', ...EARLY_FIND, '--out', folder, ...ALONE]);
-    const file = join(folder, 'hunt.json');
-    const json = huntJson.parse(JSON.parse(readFileSync(file, 'utf8')));
+    cpSync(hunted, folder, { recursive: true });
     const found = json.found.map((each) => ({ ...each, mutations: [], mutation: null, kind: `way ${i}` }));
-    writeFileSync(file, JSON.stringify({ ...json, found, canary: { ...json.canary, found: i === 0 } }));
+    writeFileSync(join(folder, 'hunt.json'), JSON.stringify({ ...json, found, canary: { ...json.canary, found: i === 0 } }));
   }
   const { out, err } = await zablab(['hunt', '--json', '--merge', ...folders]);
   expect(JSON.parse(out)).toMatchObject({ found: [{ kind: 'way 0' }, { kind: 'way 1' }], canary: { found: false } });
@@ -337,7 +339,7 @@ test('Ctrl-C stops hunt with partial results and exit code 130', async () => {
   expect(huntJson.parse(JSON.parse(out))).toMatchObject({ complete: false, runs: 48 });
 });
 
-test('a bare number in --seeds is one seed, and the hunt says so before its verdict', async () => {
+test('a bare number in --seeds is one seed, and the hunt says so before its verdict', longBecause('it runs three hunts'), async () => {
   const hunt = (...flags: string[]) => zablab(['hunt', '--jobs', '1', '--quiet', ...flags]);
   const verdict = "No violations found.\nTested this build's servers. 1 run found nothing, but other seeds might.\n";
   const notice = 'Ran only seed 10000. For 10,000 runs, use `--seeds 1..10000` or `--runs 10000`.\n';

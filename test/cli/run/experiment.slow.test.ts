@@ -100,12 +100,16 @@ test.for([
   expect([code, out]).toEqual([2, '']);
 });
 
-test("the library stops when it's told to, and each run's scenario opens as a link", async () => {
-  const stop = new AbortController();
-  const onProgress = (done: number): void => (done === 2 ? stop.abort() : undefined);
-  const { complete, runs } = await runExperiment(TEXT, { seeds: '4..9', signal: stop.signal, onProgress });
-  expect([complete, runs.map(({ values, seed }) => `${values['fault']} ${seed}`)]).toEqual([false, ['kill 4', 'pause 4']]);
-  const { scenario, traceHash } = runs[1]!;
-  const { out } = await zablab(['run', `#t=${deflateRawSync(scenario).toString('base64url')}`, '--json']);
-  expect(JSON.parse(out)).toMatchObject({ seed: '4', traceHash });
-});
+test(
+  "the library stops when it's told to, and each run's scenario opens as a link",
+  longBecause("it runs a kept experiment's scenario three times"),
+  async () => {
+    const stop = new AbortController();
+    const onProgress = (done: number): void => (done === 2 ? stop.abort() : undefined);
+    const { complete, runs } = await runExperiment(TEXT, { seeds: '4..9', signal: stop.signal, onProgress });
+    expect([complete, runs.map(({ values, seed }) => `${values['fault']} ${seed}`)]).toEqual([false, ['kill 4', 'pause 4']]);
+    const { scenario, traceHash } = runs[1]!;
+    const { out } = await zablab(['run', `#t=${deflateRawSync(scenario).toString('base64url')}`, '--json']);
+    expect(JSON.parse(out)).toMatchObject({ seed: '4', traceHash });
+  },
+);

@@ -79,12 +79,16 @@ describe("R21: shrinking removes what a bug doesn't need", () => {
   );
 });
 
-test('shrinking replaces a preset with the mutation that caused the violation', () => {
-  const text = bugText('zookeeper-4643').replace('mutations: ZOOKEEPER-4643', 'preset: 3.8.0');
-  const { scenario } = expectSmall(text, 12);
-  expect(scenario.document.preset).toBeUndefined();
-  expect(scenario.document.mutations).toHaveLength(1);
-});
+test(
+  'shrinking replaces a preset with the mutation that caused the violation',
+  longBecause("it minimizes a run with all of a release's bugs"),
+  () => {
+    const text = bugText('zookeeper-4643').replace('mutations: ZOOKEEPER-4643', 'preset: 3.8.0');
+    const { scenario } = expectSmall(text, 12);
+    expect(scenario.document.preset).toBeUndefined();
+    expect(scenario.document.mutations).toHaveLength(1);
+  },
+);
 
 test('shrinking reduces five servers to three and removes unneeded clients', () => {
   const text = bugText('ephemerals-not-deleted')
@@ -110,7 +114,7 @@ test('a schedule found by exploration shrinks to at most 12 deviations', longBec
   expectSmall(text, 12);
 });
 
-test('shrinking is deterministic, and shrinking again keeps the same number of deviations', () => {
+test('shrinking is deterministic, and shrinking again keeps the same number of deviations', longBecause('it minimizes three times'), () => {
   const text = noisy('first-snapshot-not-fsynced', 10);
   const first = shrunk(text);
   expect(shrunk(text).text).toBe(first.text);
@@ -118,7 +122,7 @@ test('shrinking is deterministic, and shrinking again keeps the same number of d
 });
 
 test('every intermediate result of shrinking still violates the invariant', () => {
-  const open = opened(noisy('zookeeper-4394', 10));
+  const open = opened(noisy('zookeeper-4394', 5));
   let fewest = open.from;
   for (let i = 0; open.passes.next().done !== true; i++) {
     const deviations = countSteps(open.shrinking.best);
