@@ -105,13 +105,13 @@ inFullRun(() => {
   });
 });
 
-test('a run in which a client sees something else is preferred to an earlier one', () => {
+test('a run in which a client sees something else is preferred to an earlier one', longBecause('it compares two hunts'), () => {
   const mutations = [bugOf(ALWAYS_SNAPSHOTS), bugOf(FORGETS_WATCHES)];
   expect(changedRun({ mutations }, [2, 2])).toMatchObject({ difference: { kind: 'event' } });
   expect(changedRun({ mutations }, [2, 3])).toMatchObject({ seed: 3, candidates: 2, difference: { kind: 'client' } });
 });
 
-test('the shortened run keeps its kind of difference, and passes', () => {
+test('the shortened run keeps its kind of difference, and passes', longBecause('it minimizes a changed run'), () => {
   const run = changedRun({ mutations: [bugOf(FORGETS_WATCHES)] }, [1, 1], true)!;
   expectTrueClaims(run);
   expect(run.difference).toMatchObject({ kind: 'client', isAfterShift: false });
@@ -126,7 +126,7 @@ test('a change that only a crash probe reaches is shown with that crash', () => 
   expect(run.difference.unchanged?.text).toMatch(/starts and fsyncs log/);
 });
 
-test('a hunt from a script keeps that script in the run that it shows', () => {
+test('a hunt from a script keeps that script in the run that it shows', longBecause('it minimizes a changed run'), () => {
   const script = readBuiltInScenario('failures/leader-crash');
   const run = changedRun({ script, mutations: [bugOf(ALWAYS_SNAPSHOTS)] }, [1, 1], true)!;
   expectTrueClaims(run);

@@ -187,14 +187,18 @@ const writes = (pace: string): string => `{ workload: { clients: app, do: set /k
 const FAR =
   'sites: { east: [s1, app], west: [s2, s3] }\nnetwork: { between: { east - west: 40ms } }\nclients: [admin, { name: app, servers: east }]';
 
-test.each(['rate: 2/s', 'rate: 300/s'])('a round trip between sites counts as network, even if fsyncs serve batches (%s)', (pace) => {
-  const cause = explain(FAR, `{ disk: { server: all, slow: 10 } }, ${writes(pace)}, wait: 1s`, 'app has p50 below 20ms');
-  expect(cause).toContain('80');
-  expect(cause).toContain('between east and west');
-  expect(readSplit(cause).usIn('network')).toBeGreaterThanOrEqual(80_000);
-  expect(readSplit(cause).usIn('network')).toBeLessThan(90_000);
-  expect(readSplit(cause).usIn('disks')).toBeGreaterThan(readSplit(cause).usIn('queues'));
-});
+test.each(['rate: 2/s', 'rate: 300/s'])(
+  'a round trip between sites counts as network, even if fsyncs serve batches (%s)',
+  longBecause('it takes hundreds of writes to fill the batches'),
+  (pace) => {
+    const cause = explain(FAR, `{ disk: { server: all, slow: 10 } }, ${writes(pace)}, wait: 1s`, 'app has p50 below 20ms');
+    expect(cause).toContain('80');
+    expect(cause).toContain('between east and west');
+    expect(readSplit(cause).usIn('network')).toBeGreaterThanOrEqual(80_000);
+    expect(readSplit(cause).usIn('network')).toBeLessThan(90_000);
+    expect(readSplit(cause).usIn('disks')).toBeGreaterThan(readSplit(cause).usIn('queues'));
+  },
+);
 
 test.each([
   [

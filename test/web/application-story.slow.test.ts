@@ -27,7 +27,7 @@ const WORK_QUEUE = readScenarioWithPrograms('docs/labs/05-fix-a-work-queue/publi
 
 // In CI, application-claims.slow.test.ts tries other applications.
 describe.for(sampleWhere(APPS, (name) => name === 'service-registry' || name === 'lock'))('%s', (name) => {
-  test('Story tells the start, one routine round, and each thing to try', async () => {
+  test('Story tells the start, one routine round, and each thing to try', longBecause('it plays each thing to try'), async () => {
     const calm = play(appText(name), 12);
     const stories = runInfo(calm).tries.map(({ text, lines }) => {
       const session = play(appText(name), 5, ...lines.map(({ verb, value }) => ({ [verb]: value })), 22);

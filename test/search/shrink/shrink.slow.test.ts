@@ -121,8 +121,8 @@ test('shrinking is deterministic, and shrinking again keeps the same number of d
   expect(shrunk(first.text).deviations).toBe(first.deviations);
 });
 
-test('every intermediate result of shrinking still violates the invariant', () => {
-  const open = opened(noisy('zookeeper-4394', 5));
+test('every intermediate result of shrinking still violates the invariant', longBecause('it replays each result'), () => {
+  const open = opened(noisy('zookeeper-4394', 10));
   let fewest = open.from;
   for (let i = 0; open.passes.next().done !== true; i++) {
     const deviations = countSteps(open.shrinking.best);
@@ -132,8 +132,11 @@ test('every intermediate result of shrinking still violates the invariant', () =
   expect(fewest).toBeLessThan(open.from);
 });
 
-test('shrinking ends the faults earlier when no single line of a liveness failure can be removed', () => {
-  const { shrinking, from } = opened(`name: an election that never ends
+test(
+  'shrinking ends the faults earlier when no single line of a liveness failure can be removed',
+  longBecause('each candidate has to run until it counts as stuck'),
+  () => {
+    const { shrinking, from } = opened(`name: an election that never ends
 seed: episodes 5006
 mutations: vote-without-epoch
 mode: coarse
@@ -175,10 +178,11 @@ script:
 expect:
   - violates: I-LIVE
 `);
-  const pass = endFaultsEarlier(shrinking);
-  while (pass.next().done !== true);
-  expect(countSteps(shrinking.best)).toBeLessThan(from);
-});
+    const pass = endFaultsEarlier(shrinking);
+    while (pass.next().done !== true);
+    expect(countSteps(shrinking.best)).toBeLessThan(from);
+  },
+);
 
 test(
   'a counterexample that stays long is replaced by a shorter one for the same bug',
