@@ -10,6 +10,7 @@ import { own, peek, type Ref } from '../base/parts.ts';
 import type { PartialWrite } from '../base/step.ts';
 import { sortedKeys } from '../base/table.ts';
 import type { ActionResult } from '../base/action-result.ts';
+import { noteDiskFailure } from './disk-note.ts';
 import type { DiskEffect, DiskFaults, DiskOperation, DiskPart, FilePart, SyncMark } from './disk-state.ts';
 import { appendRecord, createFile, cutFile, recordAt, removeFile, renameFile, tearRecord, truncateFile } from './file.ts';
 import { threadRef } from './node-index.ts';
@@ -32,8 +33,10 @@ const TORN_MIDDLE: PartialWrite = { type: 'torn-middle' };
 export function performDisk(world: World, handle: NodeHandle, effect: DiskEffect): 'io' | 'full' | null {
   const { parts } = world;
   const { files, faults } = peek(parts, handle.disk);
-  const isFull = faults.full && handle.program.hasRealDisk !== true;
+  const isFull = faults.full && handle.program.hasRealDisk !== true && (effect.type === 'create' || effect.type === 'append');
   const error = takeFailure(world, handle, effect.type) ? 'io' : isFull ? 'full' : null;
+  if (error !== null) noteDiskFailure(world, { operation: effect.type, files: ['file' in effect ? effect.file : effect.from], error });
+
   switch (effect.type) {
     case 'create': {
       const ref = createFile(parts, handle.disk, effect.file);
@@ -95,7 +98,11 @@ function takeFailure(world: World, handle: NodeHandle, op: DiskOperation): boole
 
 /** Starts an fsync. The thread stays blocked until the disk's own event. */
 export function startSync(world: World, handle: NodeHandle, slot: Ref<ThreadPart>, names: readonly string[]): 'io' | null {
-  if (takeFailure(world, handle, 'fsync')) return 'io';
+  if (takeFailure(world, handle, 'fsync')) {
+    noteDiskFailure(world, { operation: 'fsync', files: names, error: 'io' });
+    return 'io';
+  }
+
   const disk = own(world.parts, handle.disk);
   const thread = own(world.parts, slot);
   const marks = names.map((file): SyncMark => {

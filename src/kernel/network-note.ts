@@ -23,6 +23,8 @@ export type NetworkNote =
       readonly why: 'loss' | 'cut' | 'rule' | 'reset';
       readonly retriesAt: readonly number[];
       readonly arrives: boolean;
+      /** The number of the message rule that dropped it. */
+      readonly rule?: number;
     })
   /** Recorded when the packet is read. `drops` counts its randomly lost transmissions, and is 0 if only a network cut delayed it. */
   | (AboutPacket & { readonly type: 'packet-retransmitted'; readonly drops: number; readonly afterUs: number })

@@ -2,12 +2,13 @@
  * Identifies the notes that explain why something happened, as opposed to what happened. Only a traced run records them, so a scenario that
  * expects one must be traced.
  */
+import type { DiskNote } from '../kernel/disk-note.ts';
 import type { NetworkNote } from '../kernel/network-note.ts';
 import type { ClientReason } from '../zookeeper/client/note.ts';
 import type { ServerReason } from '../zookeeper/server/note.ts';
 import type { ZabReason } from '../zookeeper/zab/note.ts';
 
-type Reason = ZabReason | ServerReason | ClientReason | NetworkNote;
+type Reason = ZabReason | ServerReason | ClientReason | NetworkNote | DiskNote;
 
 /** All note types that give a reason. Omitting one is a compile error. */
 const REASONS: Readonly<Record<Reason['type'], true>> = {
@@ -58,10 +59,12 @@ const REASONS: Readonly<Record<Reason['type'], true>> = {
   'client-dials': true,
   'client-attempt-failed': true,
   'client-pings': true,
+  'client-sent': true,
   'quota-exceeded': true,
   'packet-dropped': true,
   'packet-retransmitted': true,
   'connection-reset': true,
+  'disk-failed': true,
 };
 
 export function isReasonNote(note: string): boolean {

@@ -24,6 +24,7 @@ const OPTIONAL_FIELDS: Readonly<Record<OptionalField, true>> = {
   'node-added voters': true,
   'node-down lastsUs': true,
   'node-paused lastsUs': true,
+  'packet-dropped rule': true,
   'recovered bytes': true,
   'request-too-long restoresWatches': true,
   'session-expired isByLearner': true,

@@ -5,6 +5,7 @@ import { isCoveredByNotes } from '../../actions/catalog.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { CLIENT_NARRATION } from './client.ts';
+import { DISK_NARRATION } from './disk.ts';
 import { CONFIG_NOT_SAVED, ENSEMBLE_NARRATION } from './ensemble.ts';
 import { NETWORK_NARRATION, isKeyNetworkNote } from './network.ts';
 import { SERVER_NARRATION } from './server.ts';
@@ -19,6 +20,7 @@ const NOTE_NARRATION: NarrationTable<EventNote> = {
   ...ENSEMBLE_NARRATION,
   ...NETWORK_NARRATION,
   ...PROGRAM_NARRATION,
+  ...DISK_NARRATION,
 };
 
 /** All types of notes. */

@@ -133,6 +133,8 @@ export type ClientReason =
   | { readonly type: 'client-dials'; readonly server: number; readonly attempt: number }
   /** Failure of an attempt before a session was attached. The loss of an established connection is a client-state instead. */
   | { readonly type: 'client-attempt-failed'; readonly server: number; readonly why: LossReason }
-  | { readonly type: 'client-pings' };
+  | { readonly type: 'client-pings' }
+  /** A request leaves the client, unless it's a workload's or the library's own. From here on, `session` and `xid` identify it. */
+  | { readonly type: 'client-sent'; readonly call: number; readonly session: string; readonly xid: number };
 
 export type ClientNote = ClientFact | ClientReason;
