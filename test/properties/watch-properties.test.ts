@@ -240,7 +240,8 @@ describe('I-WORD and I-WLOST', () => {
       change(run, 2, type, path);
       say(run, C1, returned(z(1, 2), { xid: 2 }));
       endRun(run);
-      expect(violatedOperands(run, 'I-WLOST')).toEqual({ client: 'c1', path: about, table, changed: z(1, 2), seen: z(1, 2) });
+      const watched = about.startsWith('/r/') ? '/r' : undefined;
+      expect(violatedOperands(run, 'I-WLOST')).toEqual({ client: 'c1', path: about, watched, table, changed: z(1, 2), seen: z(1, 2) });
     });
 
     test('a second change needs its own event, even when events carry no zxid [WATCH-16] [WATCH-22]', () => {

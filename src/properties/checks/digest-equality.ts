@@ -27,7 +27,7 @@ export const digestEqualityInvariant = defineInvariant({
   memory: null,
   types: ['delivered'],
   onNote: checkNote,
-  sentence: (f, w) => `${w.server(f.operands.sid)}'s data tree at ${w.zxid(f.operands.zxid)} doesn't match the leader's digest`,
+  sentence: (f, w) => `${w.server(f.operands.sid)}'s data tree at zxid ${w.zxid(f.operands.zxid)} doesn't match the leader's digest`,
 });
 
 function checkNote({ ghost, counts }: CheckState, note: EventNote, where: NoteOrigin): Finding | null {

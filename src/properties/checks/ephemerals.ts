@@ -130,7 +130,7 @@ function sentence(f: Finding, w: NameLookup): string {
     case 'taken-along':
       return `${w.server(f.operands.sid)} deleted ${path} when session ${session} closed (${w.zxid(f.operands.zxid)}), but that session didn't own it`;
     case 'created-after-close':
-      return `session ${session} created ${path} at ${w.zxid(f.operands.zxid)} after being closed at ${w.zxid(f.operands.closed)}`;
+      return `session ${session} created ${path} at zxid ${w.zxid(f.operands.zxid)} after being closed at zxid ${w.zxid(f.operands.closed)}`;
     default:
       return unreachable(f);
   }

@@ -402,11 +402,11 @@ function sentence(f: LinearizabilityViolation, w: NameLookup): string {
     case 'contradiction':
       return `the replies to ${call} and ${describeCall(f.operands.other, w)} disagree about ${path}`;
     case 'ahead':
-      return `the reply to ${call} says that ${path} changed at ${w.zxid(f.operands.changed)}, which is later than the reply's own zxid`;
+      return `the reply to ${call} says that ${path} changed at zxid ${w.zxid(f.operands.changed)}, which is later than the reply's own zxid`;
     case 'behind':
-      return `${call} changed ${path}, but its reply says the last change was at ${w.zxid(f.operands.changed)}`;
+      return `${call} changed ${path}, but its reply says the last change was at zxid ${w.zxid(f.operands.changed)}`;
     case 'unexplained':
-      return `${call} shows ${path} in an impossible state at ${w.zxid(f.operands.changed)}, because no request made the ${f.operands.missing} that must have preceded it`;
+      return `${call} shows ${path} in an impossible state at zxid ${w.zxid(f.operands.changed)}, because no request made the ${f.operands.missing} that must have preceded it`;
     case 'wrong-version':
       return `${call} required version ${f.operands.requested} of ${path} but produced version ${f.operands.version}`;
     case 'refused':

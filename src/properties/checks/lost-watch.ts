@@ -21,7 +21,7 @@ import { possibleTimeoutsMs } from '../reference/sessions.ts';
 import { defineInvariant } from '../property.ts';
 import { isWatchSatisfiedBy, type TrackedWatch, type WatchGhost } from '../ghost/watch-registry.ts';
 import { watchMemory } from '../ghost/watch-ghost.ts';
-import { makeWatchViolation, type WatchViolation } from './watch-order.ts';
+import { makeWatchViolation, nameWatchAndChange, type WatchViolation } from './watch-order.ts';
 
 type Finding = WatchViolation<'I-WLOST'>;
 
@@ -33,8 +33,10 @@ export const noLostWatchInvariant = defineInvariant({
   types: ['client-returned', 'client-event'],
   onNote: checkNote,
   atEnd: checkEnd,
-  sentence: ({ operands: { client, path, table, changed } }, w) =>
-    `${client}'s ${table} watch on ${path} never fired for the change at ${w.zxid(changed)}`,
+  sentence: ({ operands }, w) => {
+    const [watch, change] = nameWatchAndChange(operands, w);
+    return `${operands.client}'s ${watch} never fired for ${change}`;
+  },
 });
 
 function checkNote(check: CheckState, note: EventNote, where: NoteOrigin, watches: WatchGhost): Finding | null {

@@ -50,7 +50,7 @@ export const mutualExclusionInvariant = defineInvariant({
   sentence: (f, w) =>
     f.kind === 'two-holders'
       ? `${f.operands.second} acquired the lock ${f.operands.path} while ${f.operands.first} still held it`
-      : `${f.operands.client} wrote ${f.operands.path} at ${w.zxid(f.operands.zxid)} after losing the lock ${f.operands.lock} at ${w.zxid(f.operands.lost)}`,
+      : `${f.operands.client} wrote ${f.operands.path} at zxid ${w.zxid(f.operands.zxid)} after losing the lock ${f.operands.lock} at zxid ${w.zxid(f.operands.lost)}`,
 });
 
 function checkNote(check: CheckState, note: EventNote, { node }: NoteOrigin, recipes: RecipeGhost): Finding | null {

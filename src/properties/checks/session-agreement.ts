@@ -129,15 +129,15 @@ function sentence(f: Finding, w: NameLookup): string {
     case 'unknown':
       return `${w.server(f.operands.sid)} is tracking session ${session}, which isn't open`;
     case 'reused':
-      return `session ${session} was opened at ${w.zxid(f.operands.opened)} and again at ${w.zxid(f.operands.zxid)}`;
+      return `session ${session} was opened at zxid ${w.zxid(f.operands.opened)} and again at zxid ${w.zxid(f.operands.zxid)}`;
     case 'expired-elsewhere':
       return `${w.server(f.operands.sid)} expired session ${session} even though it isn't the leader`;
     case 'stale-owner':
       return `${w.server(f.operands.sid)} accepted a write (${w.zxid(f.operands.zxid)}) from session ${session} after the session had moved to ${w.server(f.operands.owner)}`;
     case 'write-after-close':
-      return `${w.server(f.operands.sid)} committed a write (${w.zxid(f.operands.zxid)}) from session ${session}, which had ended at ${w.zxid(f.operands.closed)}`;
+      return `${w.server(f.operands.sid)} committed a write (${w.zxid(f.operands.zxid)}) from session ${session}, which had ended at zxid ${w.zxid(f.operands.closed)}`;
     case 'revived':
-      return `${w.server(f.operands.sid)} resumed session ${session}, which had ended at ${w.zxid(f.operands.closed)}`;
+      return `${w.server(f.operands.sid)} resumed session ${session}, which had ended at zxid ${w.zxid(f.operands.closed)}`;
     default:
       return unreachable(f);
   }

@@ -112,7 +112,7 @@ function sentence(f: Finding, w: NameLookup): string {
     case 'no-node':
       return `${w.server(f.operands.sid)} lists ${path} as a child, but that znode doesn't exist`;
     case 'orphaned':
-      return `${path} was deleted at ${w.zxid(f.operands.zxid)} while it still had children`;
+      return `${path} was deleted at zxid ${w.zxid(f.operands.zxid)} while it still had children`;
     case 'number-taken':
       return `${w.server(f.operands.sid)} rejected a sequential create of ${path} (${w.zxid(f.operands.zxid)}) because the sequence number was already in use`;
     default:

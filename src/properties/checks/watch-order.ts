@@ -7,6 +7,7 @@
  */
 import type { Zxid } from '../../base/zxid.ts';
 import type { EventNote } from '../../actions/note.ts';
+import type { NameLookup } from '../../ensemble/names.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';
 import { defineInvariant } from '../property.ts';
@@ -20,6 +21,8 @@ export interface WatchViolation<Id extends 'I-WORD' | 'I-WLOST'> {
   readonly operands: {
     readonly client: string;
     readonly path: string;
+    /** Set if `path` lies below a recursive watch: the path of that watch. */
+    readonly watched?: string;
     readonly table: string;
     readonly changed: Zxid;
     readonly seen: Zxid;
@@ -36,8 +39,10 @@ export const watchOrderInvariant = defineInvariant({
   types: ['client-returned', 'client-event'],
   onNote: checkNote,
   atEnd: checkEnd,
-  sentence: ({ operands: { client, path, table, changed, seen } }, w) =>
-    `${client} saw data as of ${w.zxid(seen)} before its ${table} watch on ${path} fired for the change at ${w.zxid(changed)}`,
+  sentence: ({ operands }, w) => {
+    const [watch, change] = nameWatchAndChange(operands, w);
+    return `${operands.client} saw data as of ${w.zxid(operands.seen)} before its ${watch} fired for ${change}`;
+  },
 });
 
 function checkNote(check: CheckState, note: EventNote, where: NoteOrigin, watches: WatchGhost): Finding | null {
@@ -58,9 +63,15 @@ export function makeWatchViolation<Id extends 'I-WORD' | 'I-WLOST'>(
   property: Id,
   { ghost }: CheckState,
   node: number,
-  { path, table, due: changed, seen }: TrackedWatch,
+  { path, watched, table, due: changed, seen }: TrackedWatch,
 ): WatchViolation<Id> {
-  return { property, kind: 'watch', operands: { client: ghost.clients[node]?.name ?? '', path, table, changed, seen } };
+  const client = ghost.clients[node]?.name ?? '';
+  return { property, kind: 'watch', operands: { client, path, ...(watched !== undefined && { watched }), table, changed, seen } };
+}
+
+/** Returns the watch and the change that it had to report, as noun phrases. */
+export function nameWatchAndChange({ path, watched, table, changed }: Finding['operands'], w: Pick<NameLookup, 'zxid'>): [string, string] {
+  return [`${table} watch on ${watched ?? path}`, `the change ${watched === undefined ? '' : `to ${path} `}at zxid ${w.zxid(changed)}`];
 }
 
 function checkReply(check: CheckState, zxid: number, node: number, due: readonly TrackedWatch[]): Finding | null {

@@ -58,10 +58,13 @@ export function catchUpPersistentWatch(client: ClientWatches, watch: TrackedWatc
   if (change !== 'setData' && parentPath(path) === watch.path) addExpectedEvent(client, watch, watch.path, 'NodeChildrenChanged', zxid);
 }
 
-function addExpectedEvent(client: ClientWatches, { table, armed, since }: TrackedWatch, path: string, event: WatchEvent, zxid: Zxid): void {
+function addExpectedEvent(client: ClientWatches, watch: TrackedWatch, path: string, event: WatchEvent, zxid: Zxid): void {
+  const { table, armed, since } = watch;
   if (!armed || zxid <= since) return;
   if (client.due.some((other) => other.event === event && other.path === path && other.due === zxid)) return;
-  client.due.push({ path, table, event, since, due: zxid, fired: false, overdueAt: -1, seen: -1, armed: true, needsRestoring: false });
+
+  const paths = path === watch.path ? { path } : { path, watched: watch.path };
+  client.due.push({ ...paths, table, event, since, due: zxid, fired: false, overdueAt: -1, seen: -1, armed: true, needsRestoring: false });
 }
 
 export function isAtOrBelow(path: string, ancestor: string): boolean {

@@ -11,6 +11,8 @@ const WATCH_TABLES: readonly WatchTable[] = ['data', 'exist', 'child', 'persiste
 export interface TrackedWatch {
   /** The watched znode. For an entry that tracks one event of a persistent watch, it's the znode that the event is about. */
   readonly path: string;
+  /** Set if the event is about a znode below a recursive watch: the path of that watch. */
+  readonly watched?: string;
   readonly table: WatchTable;
   /**
    * For a persistent watch, the exact event that the client must receive. Null for a one-shot watch, which gets the first event of any

@@ -77,7 +77,7 @@ export const CORRECT: Readonly<Record<string, string>> = {
 type Mistakes = Readonly<Record<string, readonly [run: string, source: string, says: RegExp]>>;
 
 const TWO_HOLDERS = /acquired the lock \S+ while \w+ still held it/;
-const STALE_WRITE = /wrote \/till at .* after losing the lock/;
+const STALE_WRITE = /wrote \/till at zxid .* after losing the lock \S+ at zxid/;
 const TWO_ZNODES = /a single call by \w+ created both/;
 const GIVES_UP = /`acquire` failed with CONNECTIONLOSS, but it should have succeeded/;
 
