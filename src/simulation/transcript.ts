@@ -23,10 +23,11 @@ export function latestTranscriptLines(
   ensemble: Ensemble,
   level: NarrationLevel,
   names: NameLookup = makeNameLookup(ensemble),
+  isShown?: (note: EventNote) => boolean,
 ): TranscriptLine[] {
   const { record } = ensemble.world;
   const lines: TranscriptLine[] = [];
-  for (const { note, text } of narrateLatestEvent(ensemble, level, names)) {
+  for (const { note, text } of narrateLatestEvent(ensemble, level, names, isShown)) {
     const subject = needsSubject(note) ? names.node(record.node) : '';
     lines.push({ event: record.id, at: record.at, subject, note, text });
   }
@@ -82,10 +83,9 @@ export function makeTranscriber(
     }));
   };
   const next = (ensemble: Ensemble): TranscriptLine[] => {
-    const lines = latestTranscriptLines(ensemble, level, names);
     const { id: event, at, notes } = ensemble.world.record;
-    if (level === 'detail' || measurements.workloads.size === 0 || notes.length === 0) return lines;
-    const own = lines.filter(({ note }) => note === null || !isBackgroundNote(measurements.background, note));
+    if (level === 'detail' || measurements.workloads.size === 0 || notes.length === 0) return latestTranscriptLines(ensemble, level, names);
+    const own = latestTranscriptLines(ensemble, level, names, (note) => !isBackgroundNote(measurements.background, note));
     const folded = own.length === 0 || countsOnRequest ? [] : finish();
     for (const [name, { outcomes, errors }] of measurements.workloads) {
       const { told = NO_OUTCOMES, counts = NO_OUTCOMES } = folds.get(name) ?? {};

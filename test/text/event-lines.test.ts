@@ -1,4 +1,10 @@
 import { expect, test } from 'vitest';
+import { notesOf } from '../../src/actions/note.ts';
+import { makeNameLookup } from '../../src/ensemble/names.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
+import { makeTranscriber } from '../../src/simulation/transcript.ts';
+import { makeClientActivityLog, recordClientActivity } from '../../src/view/client/activity-log.ts';
 import { zablab } from '../support/command-line.ts';
 
 test('the default narration has one line per event, without bookkeeping or rule IDs', async () => {
@@ -26,4 +32,22 @@ test('a run that violates an invariant as expected says so instead of OK, and ex
   expect(code).toBe(0);
   expect(out).toContain('\nReproduced I-LOSS, as expected.');
   expect(out).not.toContain('\nOK');
+});
+
+test("a reply that isn't shown isn't described", () => {
+  const script = '[until: a is connected, a: get /, workload: { clients: a, do: get /, rate: 20/s }, wait: 200ms]';
+  const run = openRun(parseScenario(`clients: [a]\nscript: ${script}`, 'test.yaml'));
+  const transcriber = makeTranscriber(run.monitor.measurements, 'story', makeNameLookup(run.ensemble));
+  const activity = makeClientActivityLog();
+
+  let described = 0;
+  runToEnd(run, (ensemble) => {
+    for (const note of notesOf(ensemble.world.record)) {
+      if (note.type !== 'client-returned' || note.result === null) continue;
+      Object.assign(note, { result: Object.defineProperty({ ...note.result }, 'data', { get: () => ((described += 1), null) }) });
+    }
+    recordClientActivity(activity, ensemble);
+    transcriber.next(ensemble);
+  });
+  expect([activity.calls.length > 3, described]).toEqual([true, 1]);
 });

@@ -33,9 +33,14 @@ export interface EventNarrationContext {
   readonly isStartup: boolean;
 }
 
-/** Returns the lines for the latest event. */
-export function narrateLatestEvent(ensemble: Ensemble, level: NarrationLevel, names: NameLookup): EventLine[] {
-  const notes = narratedNotes(ensemble, level);
+/** Returns the lines for the latest event. A note that isn't shown isn't described either, because a reply can hold megabytes. */
+export function narrateLatestEvent(
+  ensemble: Ensemble,
+  level: NarrationLevel,
+  names: NameLookup,
+  isShown: (note: EventNote) => boolean = () => true,
+): EventLine[] {
+  const notes = narratedNotes(ensemble, level).filter(isShown);
   if (notes.length === 0) return [];
   const { record } = ensemble.world;
   const context = { names, who: names.node(record.node), txn: committedTxn(ensemble), isStartup: record.input?.type === 'boot' };

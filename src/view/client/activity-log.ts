@@ -210,10 +210,10 @@ function recordAnswer(
   ledger: ClientActivityLog,
   voice: string,
   number: number,
-  { text, error, result }: Omit<NonNullable<Call['answer']>, keyof Moment>,
+  { describe, error, result }: Omit<NonNullable<Call['answer']>, keyof Moment>,
 ): Call | undefined {
   const call = ledger.open.get(`${voice} ${number}`);
-  if (call !== undefined) call.answer = { ...ledger.now, text, error, result };
+  if (call !== undefined) call.answer = { ...ledger.now, describe, error, result };
   ledger.open.delete(`${voice} ${number}`);
   const source = ledger.voices.get(voice);
   if (source !== undefined) source.connection.lastError = error;
@@ -260,7 +260,7 @@ function recordPacket(ledger: ClientActivityLog, ensemble: Ensemble, note: Extra
   const packet: ServerPacket = note.packet;
   const source = ledger.voices.get(voice);
   if (packet.type === 'REPLY')
-    return void recordAnswer(ledger, voice, packet.xid, { ...packet, text: describeResult(packet.error, packet.result) });
+    return void recordAnswer(ledger, voice, packet.xid, { ...packet, describe: () => describeResult(packet.error, packet.result) });
   const isConnected = packet.type === 'CONNECTED' && packet.session !== NO_SESSION;
   if (isConnected && source !== undefined) recordConnected(ledger, source, packet.session, source.app);
   if (packet.type === 'EVENT') latestSession(ledger, source)?.watchEvents.push({ ...ledger.now, type: packet.event, path: packet.path });
@@ -333,7 +333,7 @@ function recordSimulatedClient(ledger: ClientActivityLog, ensemble: Ensemble, no
     recordStatus(ledger, voice, describeNoteAt(note, client.name, makeNameLookup(ensemble)), kind, isAwake);
   if (note.type === 'client-invoked') recordCall(ledger, voice, note.call, note.operation, 0);
   else if (note.type === 'client-returned') {
-    const call = recordAnswer(ledger, voice, note.call, { ...note, text: describeReturn(note) });
+    const call = recordAnswer(ledger, voice, note.call, { ...note, describe: () => describeReturn(note) });
     if (call === undefined) return;
     call.xid = note.xid;
     ledger.sessions.get(note.session)?.calls.push(call);

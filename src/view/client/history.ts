@@ -46,7 +46,7 @@ export function clientHistory(ledger: ClientActivityLog, name: string): readonly
   const lines: NarrationLine[] = [
     ...calls.map((call) => {
       const { event, at, operation, answer } = call;
-      const text = WORDS.call(operationText(operation), answer?.text ?? null, (answer?.at ?? at) - at);
+      const text = WORDS.call(operationText(operation), answer?.describe() ?? null, (answer?.at ?? at) - at);
       return { event, at, kind: 'call' as const, text, reasons: effects.get(call) ?? [] };
     }),
     ...said.map(({ event, at, text, kind }) => ({ event, at, kind, text, reasons: [] })),

@@ -8,7 +8,8 @@ export interface Call extends Moment {
   readonly operation: Operation;
   /** 0 until the request is known to have been sent. */
   xid: number;
-  answer: (Moment & { readonly text: string; readonly error: ErrorCode; readonly result: Result | null }) | null;
+  /** Most answers are never shown, and one can hold megabytes, so it's described on demand. */
+  answer: (Moment & { readonly describe: () => string; readonly error: ErrorCode; readonly result: Result | null }) | null;
 }
 
 export interface SessionRecord {
