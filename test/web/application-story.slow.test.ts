@@ -180,3 +180,38 @@ test('a rule that a dead provider excuses is on neither the card nor the caption
   const frame = frameAt(play(appText('service-registry'), 5, { kill: 'provider1' }, 20), NOTHING);
   expect([...listRemarks(frame.live.results.at(-1)!), statusCaptions(frame)[0].text]).toEqual(['provider1 is down.']);
 });
+
+/** Returns the line of the first act of each kind. */
+function linesOfActs(session: Session): Record<string, number | undefined> {
+  const acts = activeBranch(session).eventLog.live.steps.flatMap((step) => (isProcessStep(step) ? step.facts.acts : []));
+  return Object.fromEntries(acts.toReversed().map(({ kind, place }) => [kind, place?.line]));
+}
+
+test('a write that commits after its process has given up on it keeps its line', () => {
+  const source = `export async function app(zk) {
+    await zk.sleep(3000);
+    await zk.create('/late').catch(() => {});
+  }`;
+  const clients = [{ name: 'app', run: 'app', servers: 's1' }];
+  const script = [
+    { wait: '2s' },
+    { delay: { type: 'ACK', by: '1s', times: 2 } },
+    { until: 'PROPOSAL from leader to all in flight' },
+    { disconnect: 'app' },
+    { wait: '3s' },
+  ];
+
+  expect(linesOfActs(play(scenarioWith(source, { clients, script }), 6))).toMatchObject({ write: 3 });
+});
+
+test('a watch event has the line that set its kind of watch', () => {
+  const source = `export async function app(zk) {
+    await zk.create('/a');
+    await zk.get('/a', () => {});
+    await zk.children('/a', () => {});
+    await zk.sleep(1000);
+    await zk.set('/a', 'x');
+  }`;
+
+  expect(linesOfActs(play(scenarioWith(source), 4))).toMatchObject({ watch: 3 });
+});

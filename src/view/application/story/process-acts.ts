@@ -45,10 +45,13 @@ export function recordProcess(story: StoryRecord, { world }: Ensemble): void {
       append(story.milestones, node, { event, kind: note.type === 'program-started' ? 'start' : 'disconnect' });
     } else if (note.type === 'program-requested' || note.type === 'call-sent') {
       const isReaction = isReacting || input?.type === 'watched' || isFirstSinceLoss(story, node);
-      const watched = watchedPath(notes[i + 1]);
+      const watched = keyOfWatch(node, notes[i + 1]);
       const request = { event, call: note.call, place: note.place, isReaction, after, asksForWatch: watched !== null };
       append(story.requests, node, request);
-      if (watched !== null) append(story.watches, `${node} ${watched}`, request);
+      if (watched !== null) append(story.watches, watched, request);
+    } else if (note.type === 'client-sent') {
+      const request = findRequest(story, node, note.call);
+      if (request !== undefined) append(story.sent, note.session, { event, xid: note.xid, request });
     }
   }
 }
@@ -88,11 +91,14 @@ function isFirstSinceLoss({ milestones, requests }: StoryRecord, node: number): 
   return change?.kind === 'disconnect' && change.event > (requests.get(node)?.at(-1)?.event ?? 0);
 }
 
-function watchedPath(note: EventNote | undefined): string | null {
+/** Returns the key in `watches` of the watch that a request asks for; null for none. */
+function keyOfWatch(node: number, note: EventNote | undefined): string | null {
   if (note?.type !== 'client-invoked') return null;
 
   const { operation } = note;
-  return operation.op === 'addWatch' || ('watch' in operation && operation.watch) ? operation.path : null;
+  if (operation.op === 'addWatch') return `${node} persistent ${operation.path}`;
+  if (!('watch' in operation) || !operation.watch) return null;
+  return `${node} ${operation.op === 'getData' || operation.op === 'exists' ? 'data' : 'child'} ${operation.path}`;
 }
 
 function deliveryActs(eventLog: EventLog, ensemble: Ensemble, hasOutput: boolean): PlacedAct[] {
@@ -101,7 +107,8 @@ function deliveryActs(eventLog: EventLog, ensemble: Ensemble, hasOutput: boolean
   if (!isDelivery(input) || !story.requests.has(node)) return [];
 
   if (input.type === 'watched') {
-    const setter = story.watches.get(`${node} ${input.path}`)?.at(-1);
+    const [table = 'persistent'] = input.consumed;
+    const setter = story.watches.get(`${node} ${table === 'exist' ? 'data' : table} ${input.path}`)?.at(-1);
     return [
       { kind: 'watch', change: input.event, path: input.path, isPersistent: input.consumed.length === 0, place: setter?.place ?? null },
     ];

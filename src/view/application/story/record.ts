@@ -25,8 +25,10 @@ export interface Print {
 export interface StoryRecord {
   /** By process. */
   readonly requests: Map<number, ProgramRequest[]>;
-  /** Those that ask for a watch, by process and path. */
+  /** Those that ask for a watch, by process, kind of watch, and path. */
   readonly watches: Map<string, ProgramRequest[]>;
+  /** The programs' requests that have left, by session. Their xids only rise. */
+  readonly sent: Map<string, { readonly event: number; readonly xid: number; readonly request: ProgramRequest }[]>;
   /** The events in which a program started, or the script or the user sent a request. What follows them is no routine. */
   readonly stimuli: { readonly event: number }[];
   /** By the first event of the row that stands for them. */
@@ -39,11 +41,20 @@ export interface StoryRecord {
 }
 
 export function makeStoryRecord(): StoryRecord {
-  return { requests: new Map(), watches: new Map(), stimuli: [], repeats: new Map(), prints: [], milestones: new Map(), applied: [] };
+  return {
+    requests: new Map(),
+    watches: new Map(),
+    sent: new Map(),
+    stimuli: [],
+    repeats: new Map(),
+    prints: [],
+    milestones: new Map(),
+    applied: [],
+  };
 }
 
 export function storyRecordUpTo(
-  { requests, watches, stimuli, repeats, prints, milestones, applied }: StoryRecord,
+  { requests, watches, sent, stimuli, repeats, prints, milestones, applied }: StoryRecord,
   id: number,
 ): StoryRecord {
   const cutEach = <Key, T extends { readonly event: number }>(lists: ReadonlyMap<Key, T[]>): Map<Key, T[]> =>
@@ -51,6 +62,7 @@ export function storyRecordUpTo(
   return {
     requests: cutEach(requests),
     watches: cutEach(watches),
+    sent: cutEach(sent),
     stimuli: entriesUpTo(stimuli, id),
     repeats: cutEach(repeats),
     prints: entriesUpTo(prints, id),
@@ -66,4 +78,11 @@ export function findRequest({ requests }: StoryRecord, node: number, call: numbe
   const own = requests.get(node) ?? [];
   const found = own[firstIndexBeyond(own.length, (i) => (own[i]?.call ?? Infinity) >= call)];
   return found?.call === call ? found : undefined;
+}
+
+/** Returns the request that servers know by this session and xid, even if its process has given up on it since. */
+export function findSentRequest({ sent }: StoryRecord, session: string, xid: number): ProgramRequest | undefined {
+  const own = sent.get(session) ?? [];
+  const found = own[firstIndexBeyond(own.length, (i) => (own[i]?.xid ?? Infinity) >= xid)];
+  return found?.xid === xid ? found.request : undefined;
 }

@@ -4,7 +4,7 @@
  */
 import { notesOf } from '../../../actions/note.ts';
 import { peek } from '../../../base/parts.ts';
-import type { Item } from '../../../base/step.ts';
+import type { Item, LinkId } from '../../../base/step.ts';
 import type { Ensemble } from '../../../ensemble/ensemble.ts';
 import { clientRefAt, isSimulatedClient } from '../../../ensemble/memory.ts';
 import { listTreeChanges } from '../../../ensemble/txn-view.ts';
@@ -19,7 +19,7 @@ import { bodyOf } from '../../../zookeeper/server/tree/txn-body.ts';
 import type { EventLog } from '../../record/event-log.ts';
 import { messageViews } from '../../stage/network.ts';
 import type { Act, Activity, WrittenChange } from './acts.ts';
-import { findRequest } from './record.ts';
+import { findRequest, findSentRequest } from './record.ts';
 import { firstError, nameRequest, shortValue } from './replies.ts';
 import { isExpired } from '../../facts/session-ends.ts';
 
@@ -59,7 +59,7 @@ export function recordWrite({ live, sessionOwners, commits }: EventLog, ensemble
   }));
   if (first === undefined) return null;
 
-  const place = findRequest(live.story, node, findPending(ensemble, node, txn.cxid)?.call)?.place ?? null;
+  const place = findSentRequest(live.story, txn.session, txn.cxid)?.place ?? null;
   if (bodyOf(txn).type !== 'closeSession') return { node, acts: [{ kind: 'write', changes: [first, ...rest], place }] };
 
   return isExpired(ensemble.world, txn.session)
@@ -83,7 +83,7 @@ export function findStrike(eventLog: EventLog, ensemble: Ensemble): Activity | n
   if (node === undefined) return null;
   if (message.leg === 'event') return { node, acts: [{ kind: 'strike', ...message, ...fate, op: '', isApplied: false, place: null }] };
 
-  const sent = findPending(ensemble, node, message.xid);
+  const sent = findPending(ensemble, node, effect.link, message.xid);
   if (sent === undefined) return null;
 
   const place = findRequest(eventLog.live.story, node, sent.call)?.place ?? null;
@@ -131,6 +131,8 @@ function isDeletionWatched({ world, clients }: Ensemble, path: string): boolean 
   });
 }
 
-function findPending({ world }: Ensemble, node: number, xid: number): CallPacket | undefined {
-  return peek(world.parts, clientRefAt(world, node)).pending.items.findLast((each) => each?.xid === xid);
+/** A server may still answer on a link that the client has left, and a new session uses the same xids again. */
+function findPending({ world }: Ensemble, node: number, link: LinkId, xid: number): CallPacket | undefined {
+  const client = peek(world.parts, clientRefAt(world, node));
+  return client.link === link ? client.pending.items.findLast((each) => each?.xid === xid) : undefined;
 }
