@@ -6,6 +6,7 @@ import type { Violation } from '../properties/catalog.ts';
 import { isVerb } from '../actions/catalog.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { makeNameLookup } from '../ensemble/names.ts';
+import { addRule } from '../kernel/message-rules.ts';
 import { formatInlineValue } from '../scenario/inline-value.ts';
 import type { Scenario, ScriptLine } from '../scenario/parse-scenario.ts';
 import { readScenarioYaml } from '../scenario/variables.ts';
@@ -96,13 +97,22 @@ function findPreventingMessage({ scenario, options, play }: ViolationInquiry, vi
     advanceSimulation(simulation, { events: send.event - 1 - simulation.ensemble.world.events });
     moments.push({ before: forkSimulation(simulation), send });
   }
+
+  const endsWithout = (changed: ScenarioSimulation, isHarm: (other: Violation) => boolean): boolean => {
+    const violations = runToCompletion(play(changed, Infinity, []));
+    return typeof violations !== 'string' && !violations.some(isHarm);
+  };
   for (const laterUs of DELAYS_US) {
     for (const { before, send } of moments.toReversed()) {
+      const rule = { match: { from: send.node, to: send.peer }, action: 'delay', delayUs: laterUs, skip: 0, times: 1 } as const;
       const changed = forkSimulation(before);
-      const match = { from: send.node, to: send.peer };
-      applyInput(changed, { type: 'message-rule', match, action: 'delay', delayUs: laterUs, skip: 0, times: 1 });
-      const violations = runToCompletion(play(changed, Infinity, []));
-      if (typeof violations !== 'string' && violations.length === 0) return { ...send.message, laterUs };
+      applyInput(changed, { type: 'message-rule', ...rule });
+      if (!endsWithout(changed, () => true)) continue;
+
+      // Some invariants excuse whatever follows a fault, so the harm must also be gone if they don't know of the delay.
+      const unannounced = forkSimulation(before);
+      addRule(unannounced.ensemble.world, rule);
+      if (endsWithout(unannounced, ({ property }) => property === violation.property)) return { ...send.message, laterUs };
     }
   }
   return null;

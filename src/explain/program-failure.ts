@@ -30,7 +30,7 @@ export function* explainProgramFailure(
   options: RunOptions,
   failure: Violation | Symptom,
 ): Generator<void, readonly ExplanationStep[]> {
-  const run = openRun(scenario, options);
+  const run = openRun(scenario, { ...options, traced: true });
   const { ensemble } = run;
   const history = makeRunHistory(run.mutations);
   const simulation = openSimulation(run, () => recordLatestEvent(history, ensemble));

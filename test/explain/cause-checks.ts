@@ -295,6 +295,11 @@ const CLIENT_CHECKS: Checks<typeof CLIENT_WORDINGS> = {
   'earlier-watch': ({ client }, run) => run.find('client-session', client).filter(({ note }) => note.how === 'created').length > 1,
   'interrupted-watch': ({ client, event }, run) =>
     run.find('client-state', client).findLast((each) => each.event < event)!.note.state !== 'CONNECTED',
+  'unrestored-watch': ({ client, event }, run) => {
+    const session = run.find('client-session', client).at(-1)!.note.session;
+    const later = run.find('watch-set').filter((each) => each.event > event && each.note.session === session);
+    return run.find('client-state', client).findLast((each) => each.event < event)!.note.state !== 'CONNECTED' && later.length === 0;
+  },
   'never-written': ({ path, reported, wanted }, run) => {
     const values = (run.treeAt(Infinity).get(path)?.values ?? []).map(([data]) => data);
     return values.includes(reported) && !values.includes(wanted);

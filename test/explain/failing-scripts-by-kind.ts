@@ -253,6 +253,18 @@ export const ROWS_BY_KIND: readonly Row[] = [
     "doesn't report what it missed",
   ],
   [
+    'a lost request to restore a watch',
+    'clients: [{name: a, servers: s1}, {name: b, servers: s3}]',
+    'until: all serving, a: create /a, a: get -w /a, kill: s1, {lose-request: {client: a}}, b: set /a 1, start: s1, until: a is connected, wait: 10ms, check: a received NodeDataChanged /a',
+    "its watch on /a hadn't been restored yet",
+  ],
+  [
+    'a znode that comes and goes during a disconnect',
+    'clients: [{name: a, servers: s1}, {name: b, servers: s3}]',
+    'until: all serving, {a: stat -w /a, expect: NONODE}, kill: s1, b: create /a, b: delete /a, start: s1, until: a is connected, wait: 10ms, check: a received NodeCreated /a',
+    'a restored watch sees only the state that it finds',
+  ],
+  [
     "a child's data",
     'clients: [a]',
     'until: all serving, a: create /p, a: create /p/c, a: ls -w /p, a: set /p/c x, check: a received NodeChildrenChanged /p',

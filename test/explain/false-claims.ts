@@ -38,11 +38,10 @@ export function listFalseClaims(text: string, { place, remarks }: LineHistory): 
     resultsOf(edited, seed).some((each) => !each.ok && each.place.line === place.line);
   return remarks.filter((remark) => {
     const named = [...remark.matchAll(/line (\d+) \(/g)].map(([, line]) => Number(line));
-    if (remark.includes('also fails without any fault')) {
-      const faults = listFaultLines(text).filter((line) => line !== place.line);
+    if (/also fails without (any fault|line)|fails differently/.test(remark)) {
+      const faults = remark.includes('any fault') ? listFaultLines(text).filter((line) => line !== place.line) : named;
       return !fails(withoutLines(text, faults), /with seed (\d+)/.exec(remark)?.[1]);
     }
-    if (remark.includes('also fails without')) return !fails(withoutLines(text, named));
     if (remark.includes(' together')) {
       return fails(withoutLines(text, named)) || named.some((line) => !fails(withoutLines(text, [line])));
     }

@@ -1,6 +1,7 @@
 // Minimizes a failing scenario and explains it. This is a module of its own so that it can be built with the planted bugs.
 
 import { explainViolation } from '../../src/explain/explain-violation.ts';
+import { findPreventingChanges, type PreventingMessage } from '../../src/explain/prevention.ts';
 import { runToCompletion } from '../../src/explain/run-in-slices.ts';
 import type { Explanation } from '../../src/explain/steps/explanation.ts';
 import { notesOf } from '../../src/actions/note.ts';
@@ -46,4 +47,8 @@ export function tellMinimized(text: string, candidates: number, check = FAULT_SE
     explanation: runToCompletion(explainViolation(scenario, {}, violation)),
     requests: sent.filter(({ event }) => event <= violation.event).map(({ request }) => request),
   };
+}
+
+export function findPreventingDelay(text: string): PreventingMessage | null {
+  return findPreventingChanges(parseScenario(text, FILE))!.message;
 }

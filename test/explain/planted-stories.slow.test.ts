@@ -12,9 +12,10 @@ const STALE_INDEX = {
   edits: [{ file: 'src/zookeeper/server/tree/data-tree.ts', old: '  emptyTable(parts, refs.ephemerals);\n', new: '' }],
 };
 
-const { tellMinimized, withPlantedBug } = await importWithPlantedBugs<typeof Stories>(new URL('minimized-story.ts', import.meta.url), [
-  STALE_INDEX,
-]);
+const { findPreventingDelay, tellMinimized, withPlantedBug } = await importWithPlantedBugs<typeof Stories>(
+  new URL('minimized-story.ts', import.meta.url),
+  [STALE_INDEX],
+);
 
 /** The scenarios are short already, so CI minimizes them only briefly. */
 const CANDIDATES = repeats(200, 8);
@@ -73,7 +74,7 @@ test.for([
   ['u03', /calls create2 \/a/],
   ['u08', /stat \/q → exists/],
   ['u22', /"new"[^]*calls sync \/a[^]*calls get \/a/],
-  ['u28', /calls set \/a x/],
+  ['u28', /alice's set \/a x → ok/],
 ] as const)('%s has the request that mattered, in its place', ([id, expected]) => {
   expect(textOf(tell(id)!)).toMatch(expected);
 });
@@ -106,3 +107,30 @@ script: [until: c1 is connected, { c1: create -e /e0 v27, async: true }, { open:
   expect(textOf(story)).toMatch(/SESSIONEXPIRED, but .*takes effect[^]*s1's index of ephemeral znodes still lists \/e0/);
   expect(story.explanation.marks).toEqual([{ on: 'node', node: 0, label: 'stale index' }]);
 });
+
+const TWO_SYNCS = `name: two syncs
+mode: coarse
+check: [I-WORK]
+ensemble: { tickTime: 152ms }
+clients: [{ name: c1, timeout: 637ms }]
+script: [wait: 3s, { open: c1, async: true }, { c1: create /a, async: true }, { c1: sync /first, async: true }, { c1: sync /second, async: true }]`;
+
+test("a client's calls keep their order and their times, and one that hangs says where it was last seen", () => {
+  const story = withPlantedBug('one-pending-sync', () => tellMinimized(TWO_SYNCS, 0, ['I-WORK']))!;
+  const calls = story.explanation.steps.filter(({ title }) => title.includes(' calls '));
+
+  expect(calls.map(({ at }) => at)).toEqual([3_000_000, 3_000_000]);
+  expect(textOf(story)).toMatch(
+    /sync \/first.* wait on s3 until 1\.3 commits\.[^]*sync \/second.* until 1\.3 commits, and isn't seen again/,
+  );
+});
+
+test(
+  "a delay that only makes the invariant excuse the harm isn't offered",
+  longBecause('it replays the run with each message delayed'),
+  () => {
+    const message = withPlantedBug('one-pending-sync', () => findPreventingDelay(TWO_SYNCS));
+
+    expect(message?.at).toBeLessThan(3_010_000);
+  },
+);

@@ -59,7 +59,7 @@ const failQueue = remembered((name) => {
   const { run, source } = QUEUE_MISTAKES[name]!;
   const lab = requireLab('5', 'test');
   if (!isApplicationLab(lab)) throw new Error('lab 5 is an application');
-  const [file, text] = Object.entries(lab.files).find(([each]) => each.startsWith(run))!;
+  const [file, text] = Object.entries(lab.files).find(([each]) => each.startsWith(run)) ?? ['own.yaml', run];
   const scenario = embedApplication(lab, { file, text }, source);
   return { scenario, steps: runToCompletion(findFailure(lab, { file, text: scenario })!.explain!()) };
 });

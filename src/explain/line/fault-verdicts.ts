@@ -1,6 +1,7 @@
-/** Finds the faults that a failed line passes without. A replay proves only whether the line passes, so its reasons are never read. */
+/** Finds the faults that a failed line passes without. A replay shows only what the line finds, so its reasons are never read. */
 import { nameLine } from '../../base/place.ts';
 import { joinFirstFew, joinWithAnd } from '../../base/english.ts';
+import { truncateText } from '../../base/text.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { findFaultlessSeed, openFaultReplayer } from '../replay/needed-faults.ts';
 import { isScriptLine, type Origin } from '../replay/replay.ts';
@@ -79,11 +80,16 @@ function* findJointVerdict(
 
   const { verdict, found } = faultless.outcome;
   if (verdict === 'unmeasured') return { needed: [], clause: null };
-  if (verdict === 'fails') {
-    const subject = faultless.hasFaults ? joinFirstFew(candidates.map(({ label }) => label)) : 'any fault';
+  if (verdict !== 'passes') {
+    const without = faultless.hasFaults ? joinFirstFew(candidates.map(({ label }) => label)) : 'any fault';
+    const subject = `without ${without}${describeTiming([faultless])}`;
+    if (verdict === 'fails-otherwise') {
+      return { needed: [], clause: `fails differently ${subject} (it finds "${truncateText(found ?? '', 80)}")` };
+    }
+
     // The faults may account for most of a figure, even if it's too high without them.
     const figure = isMeasured ? ` (${found?.replace(/;.*/, '')})` : '';
-    return { needed: [], clause: `also fails without ${subject}${describeTiming([faultless])}${figure}` };
+    return { needed: [], clause: `also fails ${subject}${figure}` };
   }
 
   let [needed, proof] = [candidates, faultless];

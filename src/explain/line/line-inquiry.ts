@@ -1,4 +1,5 @@
 /** Sets up the replays of a failed line: which faults are in question, and how a replay gets the line's verdict. */
+import { compareText } from '../../base/text.ts';
 import type { SourceLocation } from '../../scenario/input-error.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import { parseThreshold } from '../../scenario/workloads/measurement-names.ts';
@@ -13,8 +14,8 @@ import { expectationAt, listConditionTexts, playToVerdict } from './failure.ts';
 import type { LineFindings } from './history.ts';
 
 export interface LineOutcome {
-  /** It's `unmeasured` if the line limits a wait that never began or never ended. */
-  readonly verdict: 'passes' | 'fails' | 'unmeasured';
+  /** It's `unmeasured` if the line limits a wait that never began or never ended, and `fails-otherwise` if it finds something else. */
+  readonly verdict: 'passes' | 'fails' | 'fails-otherwise' | 'unmeasured';
   /** What the line found; null if it passes. */
   readonly found: string | null;
   /** Whether the script alone would have ended the replay noticeably sooner. */
@@ -42,11 +43,12 @@ export function inquireIntoLine({ scenario, options: given }: RunSource, finding
 }
 
 /** Returns a function that plays a run up to the line's verdict. Its first run must be the unchanged one. */
-function makeLinePlayer(run: Run, { place, checkedAt }: LineFindings): Inquiry<LineOutcome>['play'] {
+function makeLinePlayer(run: Run, { place, checkedAt, isMeasured }: LineFindings): Inquiry<LineOutcome>['play'] {
   const { scenario } = run;
   const measured = listMeasuredLines(scenario, place);
   const isAtDefaultEnd = run.untilUs === null && expectationAt(scenario, place) !== undefined;
   let actualEnd: number | undefined;
+  let actualFinding: string | undefined;
 
   return function* (simulation, last) {
     const observer = makeLineObserver(scenario.lines);
@@ -59,9 +61,20 @@ function makeLinePlayer(run: Run, { place, checkedAt }: LineFindings): Inquiry<L
     const isExtended = isAtDefaultEnd && actualEnd - end > NOTICEABLE_US;
     if (failure === null) return { verdict: 'passes', found: null, isExtended };
 
-    const isMeasured = measured.every((line) => observer.progress.get(line)?.status === 'done');
-    return { verdict: isMeasured ? 'fails' : 'unmeasured', found: failure.found, isExtended };
+    const { found } = failure;
+    if (measured.some((line) => observer.progress.get(line)?.status !== 'done')) return { verdict: 'unmeasured', found, isExtended };
+
+    // A figure is quoted, so it may differ.
+    const finding = isMeasured ? '' : withoutChance(found);
+    actualFinding ??= finding;
+    return { verdict: finding === actualFinding ? 'fails' : 'fails-otherwise', found, isExtended };
   };
+}
+
+/** Leaves out what varies with the timing or the seed: which servers it was, and when. */
+function withoutChance(found: string): string {
+  const states = found.replaceAll(/\bs\d+(,? (and )?s\d+)*|\b[\d.]+ ?m?s\b/g, '').split('; ');
+  return [...new Set(states)].sort(compareText).join();
 }
 
 /** The lines whose waits the failed line limits. */

@@ -11,6 +11,7 @@ import type { CauseEvidence } from '../../view/causes/evidence.ts';
 import { makeClientActivityLog, recordClientActivity, type ClientActivityLog } from '../../view/client/activity-log.ts';
 import { countUpToEvent } from '../../view/record/binary-search.ts';
 import { commitRecordUpTo, type CommitRecord } from '../../view/record/commits.ts';
+import { makeRequestRecord, recordRequests, type RequestRecord } from '../../view/record/requests.ts';
 import { errorOf, isSequence } from '../../zookeeper/client/sequence.ts';
 import type { RecordedNote } from '../steps/history.ts';
 
@@ -28,9 +29,13 @@ export interface LineRecord {
   readonly activity: ClientActivityLog;
   readonly evidence: CauseEvidence;
   readonly commits: CommitRecord;
+  /** It isn't rewound, so an earlier scene must ignore the later stages. */
+  readonly requests: RequestRecord;
   readonly owners: Map<string, SessionOwner>;
   /** Clients' attempts to connect, which aren't narrated. */
   readonly failedConnects: RecordedNote[];
+  /** Servers' replies to setWatches, and the watch events that they sent. */
+  readonly watchNotes: RecordedNote<NoteOf<'replied' | 'watch-fired'>>[];
   /** The script's calls that their clients haven't taken up yet, by number. */
   readonly submitted: Map<number, RecordedNote<NoteOf<'client-invoked'>>>;
   /** The ensemble at the latest errors and expiries, by event. A cause may have to describe one of those moments. */
@@ -50,7 +55,18 @@ const FIRST_PASTS = 20;
 export function makeLineRecord(): LineRecord {
   const activity = makeClientActivityLog();
   const { memory: evidence, commits } = activity;
-  return { activity, evidence, commits, owners: new Map(), failedConnects: [], submitted: new Map(), pasts: new Map() };
+  const requests = makeRequestRecord();
+  return {
+    activity,
+    evidence,
+    commits,
+    requests,
+    owners: new Map(),
+    failedConnects: [],
+    watchNotes: [],
+    submitted: new Map(),
+    pasts: new Map(),
+  };
 }
 
 export function makeScene(record: LineRecord, ensemble: Ensemble): Scene {
@@ -71,12 +87,13 @@ export function rewindScene(scene: Scene, event: number): Scene | null {
   const { entries, hearings, faultSnapshots, disconnects } = scene.evidence;
   const evidence = { entries: cut(entries), hearings: cut(hearings), faultSnapshots: cut(faultSnapshots), disconnects: cut(disconnects) };
   const commits = commitRecordUpTo(scene.commits, event);
-  return makeScene({ ...scene, evidence, commits, failedConnects: cut(scene.failedConnects) }, ensemble);
+  return makeScene({ ...scene, evidence, commits, failedConnects: cut(scene.failedConnects), watchNotes: cut(scene.watchNotes) }, ensemble);
 }
 
 /** The run must be traced. */
 export function recordLineEvent(record: LineRecord, ensemble: Ensemble): void {
   recordClientActivity(record.activity, ensemble);
+  recordRequests(record.requests, ensemble);
   const { id: event, at, node } = ensemble.world.record;
   if (ensemble.world.record.isExit) recordExit(record, { event, at }, node);
   for (const note of notesOf(ensemble.world.record)) {
@@ -84,6 +101,9 @@ export function recordLineEvent(record: LineRecord, ensemble: Ensemble): void {
     else if (note.type === 'acted' && note.applied) recordSubmission(record, { event, at }, note.action);
     else if (note.type === 'client-invoked' && record.submitted.get(note.call)?.node === node) record.submitted.delete(note.call);
     else if (note.type === 'client-attempt-failed') record.failedConnects.push({ event, at, node, note });
+    else if (note.type === 'watch-fired' || (note.type === 'replied' && note.operation.op.startsWith('setWatches'))) {
+      record.watchNotes.push({ event, at, node, note });
+    }
     if (isExpiryNote(note) || (note.type === 'client-returned' && errorOf(note) !== 'OK')) keepPast(record, ensemble);
   }
 }

@@ -4,6 +4,7 @@ import { kindOfChange } from '../../ensemble/txn-view.ts';
 import { serverAt, serverContextOf, serverView } from '../../ensemble/views.ts';
 import { RESULT_NAMES } from '../../scenario/result-match.ts';
 import { operationText } from '../../text/narration/operations.ts';
+import { requestOf } from '../../view/record/requests.ts';
 import type { Submission } from '../../zookeeper/client/items.ts';
 import { errorOf } from '../../zookeeper/client/sequence.ts';
 import { formatAcl } from '../../zookeeper/client/zkcli-acl.ts';
@@ -13,7 +14,7 @@ import { nameOf } from '../../zookeeper/server/tree/path.ts';
 import { decisive, faultsAmong, stepOf, stepsWhere, withSteps, type Account } from './account.ts';
 import { causeOf } from './cause.ts';
 import { parentPath } from '../../zookeeper/server/tree/path.ts';
-import { attemptStep, changeFacts, changeStep, childrenTest, dataText, listChanges, listFailedAttempts } from './changes.ts';
+import { attemptStep, changeFacts, changeStep, childrenTest, dataText, isMadeBy, listChanges, listFailedAttempts } from './changes.ts';
 import { znodeHistory, type Change, type PathTest, type Reply } from './changes.ts';
 import { accountForConnection, accountForDisconnect, accountForUnsent, connectionHistory } from './connection.ts';
 import { findNotes, type Scene } from './record.ts';
@@ -140,8 +141,8 @@ function namesIn(listing: string): string[] {
 }
 
 function accountForStaleRead(view: Answered, isRead: PathTest, wanted: readonly string[]): Account | null {
-  const { server, client: name, reply, call } = view;
-  const asked = findNotes(view, 'client-invoked', reply.node).findLast(({ note }) => note.call === call)?.event ?? reply.event;
+  const { server, client: name, reply } = view;
+  const asked = requestOf(view.requests, reply.note)?.invoked.event ?? reply.event;
   return accountForLag(view, {
     server,
     isWanted: isRead,
@@ -224,14 +225,15 @@ function accountForRetry(view: Answered): Account | null {
   const isIt: PathTest = (each) => each === path;
   const kind = kindOfChange(operation.op);
   const done = visibleChanges(view, isIt).findLast((each) => each.kind === kind);
-  const first = listFailedAttempts(view, isIt).findLast(
-    (each) => each.call.node === reply.node && each.reply?.note.error === 'CONNECTIONLOSS' && kindOfChange(each.operation.op) === kind,
+  const lost = listFailedAttempts(view, isIt).filter(
+    (each) => each.call.node === reply.node && each.reply?.note.error === 'CONNECTIONLOSS',
   );
-  const sent = first?.reply?.note;
-  if (done === undefined || first === undefined || done.txn.session !== sent?.session || done.txn.cxid !== sent.xid) return null;
+  const first = done && lost.find(({ call }) => isMadeBy(view, done, call));
+  if (done === undefined || first?.reply === undefined) return null;
+
   const steps = [...[changeStep(view, done), attemptStep(view, first)].map(decisive), ...znodeHistory(view, isIt)];
   const cause = causeOf('retried', changeFacts(view, done));
-  return { cause, steps: [...steps, ...faultsAmong(view, [reply.node, sent.server ?? view.server], first.call.event)] };
+  return { cause, steps: [...steps, ...faultsAmong(view, [reply.node, first.reply.note.server ?? view.server], first.call.event)] };
 }
 
 /** The ACL at the reply's zxid. The tree tells only that of a znode whose ACL no transaction has set. */
@@ -346,8 +348,7 @@ function accountForService(view: Answered): Account {
 }
 
 function accountForLostReply(scene: Scene, reply: Reply): Account {
-  const { session, xid } = reply.note;
-  const own = listChanges(scene, () => true).find(({ txn }) => txn.session === session && txn.cxid === xid);
+  const own = listChanges(scene, () => true).find((change) => isMadeBy(scene, change, reply));
   const { cause, steps } = accountForDisconnect(scene, reply);
   if (own === undefined) return { cause, steps };
   const committed = causeOf('reply-lost', { zxid: scene.names.zxid(own.txn.zxid) }, { because: cause });

@@ -19,7 +19,7 @@ import {
   type PathTest,
   type Reply,
 } from './changes.ts';
-import { accountForConnection } from './connection.ts';
+import { accountForConnection, connectionHistory } from './connection.ts';
 import { isEphemeralCreation, listLingering, viewpointOf } from './presence.ts';
 import { findNotes, ownerName, type Scene } from './record.ts';
 import { accountForSessionEnd, wasExpiredByServers } from './session.ts';
@@ -241,11 +241,18 @@ function accountForEndOfWatch(scene: Scene, watch: Watch, change: Change, write:
   const away = states.findLast(({ event }) => event < change.event);
   const back = states.find(({ event, note }) => event > change.event && note.state === 'CONNECTED');
   if (away === undefined || away.note.state === 'CONNECTED' || back === undefined) return null;
-  const gap = [away, back].map((each) => decisive(stepOf(scene, each)));
-  return {
-    cause: causeOf('interrupted-watch', { ...missed, event: change.event, isOneTime }),
-    steps: [...steps, ...gap],
-  };
+
+  const facts = { ...missed, event: change.event };
+  const gap = [...steps, ...[away, back].map((each) => decisive(stepOf(scene, each)))];
+  const since = scene.watchNotes.filter(({ event, note }) => note.session === session && event > back.event);
+  const restoration = since.find(({ note }) => note.type === 'replied');
+  // A server sends the events that a client has missed before it confirms the restored watches.
+  const hasFired = since.some(({ event, note }) => 'path' in note && note.path === watch.path && event <= (restoration?.event ?? Infinity));
+  const isInTime = restoration !== undefined && restoration.note.zxid < change.txn.zxid;
+  if (isInTime || (isOneTime && hasFired)) return null;
+
+  if (restoration !== undefined || !isOneTime) return { cause: causeOf('interrupted-watch', { ...facts, isOneTime }), steps: gap };
+  return { cause: causeOf('unrestored-watch', facts), steps: [...gap, ...connectionHistory(scene, watch.node, back.event)] };
 }
 
 /** The watch was set, so the event is still on its way. */

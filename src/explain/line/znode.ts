@@ -9,11 +9,12 @@ import { serverView } from '../../ensemble/views.ts';
 import { canRoundTrip } from '../../kernel/link-path.ts';
 import { operationText } from '../../text/narration/operations.ts';
 import { isMissed } from '../../view/record/missed-write.ts';
+import { requestOf } from '../../view/record/requests.ts';
 import { errorOf } from '../../zookeeper/client/sequence.ts';
 import { decisive, faultsAmong, stepOf, withSteps, type Account } from './account.ts';
 import { causeOf, type Cause, type Facts } from './cause.ts';
 import { parentPath } from '../../zookeeper/server/tree/path.ts';
-import { attemptStep, changeFacts, changeStep, dataText, isInternal, listChanges, listFailedAttempts } from './changes.ts';
+import { attemptStep, changeFacts, changeStep, dataText, isInternal, isMadeBy, listChanges, listFailedAttempts } from './changes.ts';
 import { znodeHistory, type Change, type FailedAttempt, type PathTest, type Reply } from './changes.ts';
 import { accountForConnection, accountForDisconnect, accountForUnsent, connectionHistory } from './connection.ts';
 import { findNotes, ownerName, rewindScene, type Scene } from './record.ts';
@@ -98,8 +99,10 @@ export function accountForMissing(view: Viewpoint, path: string): Account {
   // Include the other sequence numbers, so that the history shows which ones were used.
   const stem = (each: string): string => each.replace(/\d{10}$/, '#');
   const steps = znodeHistory(view, (each) => stem(each) === stem(path));
-  const last = visibleChanges(view, isIt).at(-1);
-  if (last !== undefined && last.kind !== 'delete') return accountForLoss(view, last);
+  const changes = visibleChanges(view, isIt);
+  const last = changes.at(-1);
+  // Losing a later write wouldn't have removed the znode.
+  if (last !== undefined && last.kind !== 'delete') return accountForLoss(view, changes.findLast(({ kind }) => kind === 'create') ?? last);
   const attempt = accountForAttempt(view, path, 'create', last);
   if (attempt !== null) return withSteps(attempt, steps);
   if (last !== undefined) return withSteps(accountForDeletion(view, last), steps);
@@ -167,7 +170,11 @@ export function accountForData(view: Viewpoint, path: string, actual: string, wa
   const last = writes.at(-1);
   if (isInternal(path)) return { cause: null, steps };
   if (last === undefined) return { cause: causeOf('unwritten', { path }), steps };
-  if (dataOf(last) !== actual || last.rollback !== undefined) return accountForLoss(view, last);
+  if (dataOf(last) !== actual || last.rollback !== undefined) {
+    const lost = writes.findLast((each) => each.rollback !== undefined && wanted.includes(dataOf(each) ?? ''));
+    return accountForLoss(view, lost ?? last);
+  }
+
   const carriesWanted = ({ operation }: FailedAttempt): boolean => 'data' in operation && wanted.includes(dataText(operation.data));
   const attempt = accountForAttempt(view, path, 'set', last, carriesWanted) ?? accountForAttempt(view, path, 'create', last, carriesWanted);
   const all = [decisive(changeStep(view, last)), ...steps];
@@ -197,9 +204,11 @@ export function accountForAttempt(
   if (attempt === undefined || (attempt.reply?.event ?? Infinity) < (after?.event ?? 0)) return null;
   const { call, reply, operation } = attempt;
   const isOwnPath: PathTest = (each) => each === path || (each.startsWith(path) && SEQUENCE_SUFFIX.test(each.slice(path.length)));
-  const own = listChanges(view, isOwnPath).filter(
-    (each) => each.kind === kind && each.event > call.event && view.owners.get(each.txn.session)?.node === call.node,
-  );
+  // A later call of the same client may have made up for this one.
+  const own = listChanges(view, isOwnPath).filter((each) => {
+    const invoked = requestOf(view.requests, each.txn)?.invoked;
+    return each.kind === kind && invoked?.node === call.node && (invoked.event > call.event || isMadeBy(view, each, call));
+  });
   const error = reply === undefined ? null : errorOf(reply.note);
   const isOpen = error === null || error === 'CONNECTIONLOSS' || (error === 'SESSIONEXPIRED' && reply?.note.xid !== 0);
   if (isOpen && own.some(({ isCommitted }) => isCommitted)) return null;
@@ -224,9 +233,9 @@ function accountForPending(view: Viewpoint, { node, note: { call } }: FailedAtte
   return { cause: causeOf('uncommitted', facts, { because, prospect: { from: view.ensemble, isOver } }), steps: [] };
 }
 
-/** `own` are the client's proposals of such a change since its call. */
+/** `own` are the proposals of such a change from this call, and from the client's later ones. */
 function accountForDropped(view: Viewpoint, reply: Reply, facts: Facts['uncommitted'], own: readonly Change[]): Account {
-  const proposal = own.find(({ txn }) => txn.session === reply.note.session && txn.cxid === reply.note.xid);
+  const proposal = own.find((change) => isMadeBy(view, change, reply));
   const discards = findNotes(view, 'truncated').filter(
     ({ event, node, note }) => proposal !== undefined && node === proposal.node && event > proposal.event && note.zxid < proposal.txn.zxid,
   );

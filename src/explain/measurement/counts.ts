@@ -59,8 +59,8 @@ function listHaltedSenders(scene: Scene, workload: string): number[] {
   });
 }
 
-function explainLoss(scene: Scene, { client, event }: Failures['first']): Cause | null {
-  const reply = findNotes(scene, 'client-returned', client).find((each) => each.event === event && each.note.error === 'CONNECTIONLOSS');
+function explainLoss(scene: Scene, { client, call }: Failures['first']): Cause | null {
+  const reply = findNotes(scene, 'client-returned', client).findLast(({ note }) => note.call === call && note.error === 'CONNECTIONLOSS');
   if (reply === undefined) return null;
   return (reply.note.xid === 0 ? accountForUnsent(scene, reply, true) : accountForDisconnect(scene, reply)).cause;
 }

@@ -18,7 +18,7 @@ export interface Failures {
   /** Null if the client's process died first. */
   readonly error: string | null;
   readonly count: number;
-  readonly first: Moment & { readonly client: number; readonly dueAt: number };
+  readonly first: Moment & { readonly client: number; readonly call: number; readonly dueAt: number };
   readonly lastAt: number;
 }
 
@@ -139,7 +139,7 @@ function keepLongestWait(record: MeasurementRecord, { workload, node, from, to, 
 
 function recordRequest(
   { timed, untimed, failures }: SubjectRecord,
-  { outcome, error, client, dueAt, isTimed, isSequence, event, zxid }: RequestSample,
+  { outcome, error, client, call, dueAt, isTimed, isSequence, event, zxid }: RequestSample,
   end: Moment,
   { isMeasured, isScripted }: { readonly isMeasured: boolean; readonly isScripted: boolean },
 ): void {
@@ -149,6 +149,6 @@ function recordRequest(
     return;
   }
   const key = `${outcome} ${error}`;
-  const { count = 0, first = { ...end, client, dueAt } } = failures.get(key) ?? {};
+  const { count = 0, first = { ...end, client, call, dueAt } } = failures.get(key) ?? {};
   failures.set(key, { outcome, error, count: count + 1, first, lastAt: end.at });
 }

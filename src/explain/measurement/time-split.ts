@@ -89,7 +89,10 @@ export function* splitTime(scenario: Scenario, options: RunOptions, span: Span):
   const unexplained = span.client !== null && span.endEvent === null ? 'unanswered' : 'other';
   const covered = coverWithOutages(coverWithBackoff(pieces, span, outages), awaited, outages, unexplained);
   const waiter = span.client === null ? '' : nodeOf(ensemble.world, span.client).name;
-  return { pieces: covered.flatMap((piece) => coverWithCuts(markScheduled(piece, span, outages), cuts, waiter)), busiest };
+  // A paused client makes no progress, whatever the servers and the network do.
+  const pauses = path.pauses.get(span.client ?? -1) ?? [];
+  const awake = covered.flatMap((piece) => (IDLE_USES.includes(piece.use) ? cover(piece, pauses) : piece));
+  return { pieces: awake.flatMap((piece) => coverWithCuts(markScheduled(piece, span, outages), cuts, waiter)), busiest };
 }
 
 /** Returns a test for whether the network keeps a client from a server, or that server from a quorum that the others can form. */

@@ -73,7 +73,7 @@ function describeQuiet(
   if (world.now === violation.at) return "The run ends here, so it doesn't show what this costs clients.";
 
   const span = timeSpanText(world.now - violation.at);
-  const isWaiting = notesOfType(history, 'client-invoked').length > notesOfType(history, 'client-returned').length;
+  const isWaiting = history.requests.all.some(({ reply }) => reply === undefined);
   if (isWaiting) return `No request fails in the next ${span}, but not all have a reply by then.`;
 
   // An invariant is reported only once, so an earlier violation can hide a wrong reply.

@@ -5,15 +5,15 @@ import type { SourceLine } from '../../programs/program.ts';
 import { atLine } from '../../text/narration/programs.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { groupByKey } from '../../view/logs/collapse.ts';
-import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import { answerSteps } from './answer-steps.ts';
 import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { isCleared, isCounted } from './cleared-faults.ts';
 import { clientOfSession, unique, type ViolationEvidence } from './evidence.ts';
+import { findExpiredZnodes } from './expiries.ts';
 import { describeFaults, type FaultDescription } from './fault-steps.ts';
 import { latestNote, notesOfType, type RecordedNoteOf } from './history.ts';
 import { dataSteps, traceCheck } from './data-steps.ts';
-import { culpritSteps, hasCommit, noteStep } from './program-steps.ts';
+import { culpritSteps, noteStep } from './program-steps.ts';
 import { DOUBTFUL_ERRORS, PROGRAM_STEPS_MAX, programCallStep, SLOW_US } from './call-steps.ts';
 import type { ViolationMark } from './explanation.ts';
 import { describeFailedCheck, listLastRound, type FailedCheck } from './failed-check.ts';
@@ -22,7 +22,7 @@ import { findHarmedItem, type HarmedItem } from './harmed-item.ts';
 import { itemMarks, itemSteps, missingSentences } from './item-steps.ts';
 import { listItems } from './items.ts';
 import { conflictSteps, lastingErrorSteps, listLastingErrors } from './lasting-errors.ts';
-import { isAction, listProgramCalls, siteOf, writeOf, type RequestCall } from './program-calls.ts';
+import { callsUpTo, isAction, listProgramCalls, siteOf, writeOf, type RequestCall } from './program-calls.ts';
 import { resetSteps } from './reset-steps.ts';
 import { skippedChangeSteps } from './skipped-changes.ts';
 import { abandonedWriteSteps, findUnawaitedWrite, isMadeUpFor, unawaitedWriteSteps } from './unseen-writes.ts';
@@ -291,12 +291,10 @@ function faultStep(evidence: ViolationEvidence, fault: FaultDescription): StepCa
   };
 }
 
-/** Returns the line of the process's latest request, if the fault comes before its reply. */
-function awaitedRequest({ history }: ViolationEvidence, { node, event }: FaultDescription): SourceLine | null {
-  const request = latestNote(history, 'program-requested', node, event);
-  if (request === undefined || request.event < (latestNote(history, 'node-down', node, event - 1)?.event ?? 0)) return null;
-  const isAnswered = notesOfType(history, 'client-returned').some((each) => each.note.call === request.note.call && each.event < event);
-  return isAnswered ? null : request.note.place;
+/** Returns the line of the process's latest request that has no reply when the fault comes. */
+function awaitedRequest(evidence: ViolationEvidence, { node, event }: FaultDescription): SourceLine | null {
+  const awaited = callsUpTo(evidence, node, event).findLast(({ kind, end }) => kind === 'request' && (end?.event ?? Infinity) >= event);
+  return awaited?.place ?? null;
 }
 
 function recoverySentences({ ensemble, history, names }: ViolationEvidence, event: number, except: readonly number[]): string[] {
@@ -320,15 +318,11 @@ function expirySteps(evidence: ViolationEvidence): StepCandidate[] {
     const { session } = expiry.note;
     const node = clientOfSession(history, session);
     if (node === null) return [];
-    const closes = notesOfType(history, 'broadcast').flatMap(({ node: leader, note: { txn } }) => {
-      const body = leader === expiry.node && txn.session === session ? bodyOf(txn) : null;
-      return body?.type === 'closeSession' && hasCommit(history, txn.zxid) ? body : [];
-    });
-    const paths = unique(closes.flatMap(({ paths2Delete }) => paths2Delete));
+    const deleted = findExpiredZnodes(history, expiry);
+    const paths = deleted ?? [];
     const isOld = latestNote(history, 'client-session', node, expiry.event)?.note.session !== session;
     const subject = `${names.node(node)}'s ${isOld ? 'previous ' : ''}session`;
-    // A leader that has lost its quorum still times sessions out, but they survive.
-    const title = closes.length > 0 ? `${subject} expires` : `${subject} times out on ${names.node(expiry.node)}`;
+    const title = deleted !== null ? `${subject} expires` : `${subject} times out on ${names.node(expiry.node)}`;
     const sentences =
       paths.length === 0
         ? []

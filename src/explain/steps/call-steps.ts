@@ -91,7 +91,7 @@ export function foldRepeats(steps: readonly StepCandidate[]): StepCandidate[] {
   });
 }
 
-function unansweredSentence(operation: Operation, write: Write | undefined): string {
+export function unansweredSentence(operation: Operation, write: Write | undefined): string {
   if (write !== undefined) return 'ZooKeeper commits the write, but no reply arrives before the failure.';
   return isWrite(operation) ? "The write still hasn't taken effect when the run fails." : 'No reply arrives before the failure.';
 }

@@ -1,9 +1,13 @@
 /** Steps about the clients that a violation concerns: their watches, calls, reconnects, recipes, and expired sessions. */
 import { truncateText } from '../../base/text.ts';
 import { operationText, describeOutput, describeResult } from '../../text/narration/operations.ts';
+import { shortTimeText } from '../../text/time.ts';
+import { requestOf } from '../../view/record/requests.ts';
 import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { clientOfSession, type ViolationEvidence } from './evidence.ts';
 import { notesOfType, latestNote, type RecordedNoteOf } from './history.ts';
+import { findExpiredZnodes } from './expiries.ts';
+import { delaySentences, isOvertaken, isPrompt } from './request-progress.ts';
 
 export function clientSteps(evidence: ViolationEvidence): StepCandidate[] {
   return [
@@ -21,21 +25,28 @@ export function clientSteps(evidence: ViolationEvidence): StepCandidate[] {
   ];
 }
 
-export function callStep({ names }: ViolationEvidence, returned: RecordedNoteOf<'client-returned'>, weight: number): StepCandidate {
+/** A call is told at its reply if that's prompt and keeps the order. Otherwise it's told when it's made, and its reply gets a time. */
+export function callStep(evidence: ViolationEvidence, returned: RecordedNoteOf<'client-returned'>, weight: number): StepCandidate {
+  const { history, names } = evidence;
   const { node, note } = returned;
   const { operation, server, zxid } = note;
+  const request = requestOf(history.requests, note);
+  const call = request?.invoked ?? returned;
+  const isOneMoment = isPrompt(call, returned) && (request === undefined || !isOvertaken(evidence, request));
+
   const result = truncateText(describeResult(note.error, note.result));
+  const when = isOneMoment ? '' : `At ${shortTimeText(returned.at)}, `;
   const reply =
     server === null || zxid === -1
-      ? `The call fails with ${result}.`
-      : `${names.node(server)} replies at zxid ${names.zxid(zxid)}: ${result}.`;
+      ? `${isOneMoment ? 'The' : `${when}the`} call fails with ${result}.`
+      : `${when}${names.node(server)} replies at zxid ${names.zxid(zxid)}: ${result}.`;
   return {
-    ...stepPosition(returned),
+    ...stepPosition(isOneMoment ? returned : call),
     kind: 'request',
     weight,
     title: `${names.node(node)} calls ${truncateText(operationText(operation), 40)}`,
     call: note.call,
-    sentences: [reply],
+    sentences: [...delaySentences(evidence, request), reply],
     clients: [node],
     servers: server === null ? [] : [server],
     paths: 'path' in operation && operation.path !== null ? [operation.path] : [],
@@ -49,9 +60,8 @@ function comparedCallSteps(evidence: ViolationEvidence): StepCandidate[] {
   const named = calls.map(({ client, call }) => returns.findLast(({ node, note }) => note.call === call && names.node(node) === client));
   const seen = violation.property === 'I-MONO' ? violation.operands.last : null;
   const before = returns.findLast(({ node, note }) => note.zxid === seen && node === clients[0]);
-  const written = notesOfType(history, 'broadcast').filter(({ note }) => evidence.zxids.includes(note.zxid));
-  const hasWriteStep = ({ note: { session, xid } }: RecordedNoteOf<'client-returned'>): boolean =>
-    written.some(({ note: { txn } }) => txn.session === session && txn.cxid === xid);
+  const hasWriteStep = ({ note }: RecordedNoteOf<'client-returned'>): boolean =>
+    evidence.zxids.includes(requestOf(history.requests, note)?.proposal?.note.zxid ?? -1);
   return [...named, before].flatMap((each) =>
     each === undefined || hasWriteStep(each) ? [] : [callStep(evidence, each, STEP_WEIGHTS.direct)],
   );
@@ -68,8 +78,9 @@ function watchSteps(evidence: ViolationEvidence, client: number): StepCandidate[
   const [path = ''] = paths;
   const changed = violation.kind === 'watch' ? violation.operands.changed : Infinity;
   const isPersistent = violation.kind === 'watch' && ['persistent', 'recursive'].includes(violation.operands.table);
-  const set = notesOfType(history, 'client-returned').findLast(({ node, note: { operation, zxid } }) => {
-    if (node !== client || zxid === -1 || zxid >= changed) return false;
+  const set = notesOfType(history, 'client-returned').findLast(({ node, note: { operation, zxid, error } }) => {
+    const isSet = error === 'OK' || (error === 'NONODE' && operation.op === 'exists');
+    if (node !== client || !isSet || zxid >= changed) return false;
     if (isPersistent) return operation.op === 'addWatch' && (operation.path === '/' || `${path}/`.startsWith(`${operation.path}/`));
     return 'watch' in operation && operation.watch && operation.path === path;
   });
@@ -79,6 +90,7 @@ function watchSteps(evidence: ViolationEvidence, client: number): StepCandidate[
   return [
     {
       ...step,
+      ...stepPosition(set),
       title: `${names.node(client)} watches ${watched}`,
       sentences: [`${step.title}.`, ...step.sentences],
       callouts: [{ node: client, text: `Set a watch on ${watched}` }],
@@ -162,24 +174,25 @@ function overwrittenSteps({ history, names, violation }: ViolationEvidence): Ste
 }
 
 /** Returns a step for the client's latest call that got no reply from a server. */
-function unansweredCallSteps({ history, names, violation }: ViolationEvidence, client: number): StepCandidate[] {
-  const returned = new Map(
-    notesOfType(history, 'client-returned').flatMap(({ node, note }) => (node === client ? [[note.call, note]] : [])),
-  );
+function unansweredCallSteps(evidence: ViolationEvidence, client: number): StepCandidate[] {
+  const { history, names, violation } = evidence;
   const isStuck = violation.property === 'I-LIVE';
-  const calls = notesOfType(history, 'client-invoked').filter(({ node }) => node === client);
-  const lost = notesOfType(history, 'client-returned').findLast(({ node, note }) => node === client && note.error === 'CONNECTIONLOSS');
-  const call = isStuck ? calls.find(({ note }) => (returned.get(note.call)?.zxid ?? -1) === -1) : lost;
-  if (call === undefined) return [];
-  const error = call === lost ? lost.note.error : returned.get(call.note.call)?.error;
+  const own = history.requests.all.filter(({ invoked }) => invoked.node === client);
+  const request = isStuck
+    ? own.find(({ reply }) => (reply?.note.zxid ?? -1) === -1)
+    : own.findLast(({ reply }) => reply?.note.error === 'CONNECTIONLOSS' && reply.event < violation.event);
+  if (request === undefined) return [];
+
+  const { invoked, reply } = request;
+  const ending = reply === undefined ? 'No reply arrives.' : `No reply arrives, and the call fails with ${reply.note.error}.`;
   return [
     {
-      ...stepPosition(call),
+      ...stepPosition(invoked),
       kind: 'request',
       weight: isStuck ? STEP_WEIGHTS.subject : STEP_WEIGHTS.related,
-      title: `${names.node(client)} calls ${truncateText(operationText(call.note.operation), 40)}`,
-      call: call.note.call,
-      sentences: [error === undefined ? 'No reply arrives.' : `No reply arrives, and the call fails with ${error}.`],
+      title: `${names.node(client)} calls ${truncateText(operationText(invoked.note.operation), 40)}`,
+      call: invoked.note.call,
+      sentences: [...delaySentences(evidence, request), ending],
       clients: [client],
     },
   ];
@@ -214,12 +227,13 @@ function expirySteps({ history, names, sessions, clients }: ViolationEvidence): 
   );
   if (expiry === undefined) return [];
   const client = clientOfSession(history, expiry.note.session);
+  const verb = findExpiredZnodes(history, expiry) === null ? 'decides to expire' : 'expires';
   return [
     {
       ...stepPosition(expiry),
       kind: 'request',
       weight: STEP_WEIGHTS.cause,
-      title: `${names.node(expiry.node)} expires ${client === null ? 'the' : `${names.node(client)}'s`} session`,
+      title: `${names.node(expiry.node)} ${verb} ${client === null ? 'the' : `${names.node(client)}'s`} session`,
       sentences: [],
       servers: [expiry.node],
       clients: client === null ? [] : [client],

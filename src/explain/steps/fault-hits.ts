@@ -1,12 +1,13 @@
 /** Finds the calls that faults hit, and tells what their processes did around them. */
 import { truncateText } from '../../base/text.ts';
+import { faultActionAt, findRuleOnset } from '../../view/record/fault-spans.ts';
 import { DOUBTFUL_ERRORS, programCallStep, requestText, SLOW_US, withPlace, withSentences } from './call-steps.ts';
 import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { isCleared } from './cleared-faults.ts';
 import { clientOfSession, type ViolationEvidence } from './evidence.ts';
 import { describeFaults, type FaultDescription } from './fault-steps.ts';
 import { callsAfter, callsUpTo, isAction, listProgramCalls, pathsOf, siteOf, writeOf, type ProgramCall } from './program-calls.ts';
-import { latestNote, notesOfType } from './history.ts';
+import { latestNote } from './history.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { AT_ONCE_US, isEphemeralCreation } from './data-flow.ts';
 
@@ -35,7 +36,10 @@ export function listFaultHits(evidence: ViolationEvidence): FaultHit[] {
       const earlier = faults.filter(({ event }) => event <= (call.end ?? call.sent).event);
       const isParty = (node: number): boolean =>
         node === call.node || (call.kind === 'peer' && node >= 0 && evidence.names.node(node) === call.peer);
-      const fault = earlier.findLast(({ nodes }) => nodes.some(isParty) || !nodes.some(isClient));
+      const rule = findDroppingRule(evidence, call);
+      const isSuspect = ({ nodes, events }: FaultDescription): boolean =>
+        rule === undefined ? nodes.some(isParty) || !nodes.some(isClient) : events.includes(rule);
+      const fault = earlier.findLast(isSuspect);
       return fault === undefined ? [] : { call, fault };
     });
   const interrupted = faults
@@ -49,9 +53,20 @@ export function listFaultHits(evidence: ViolationEvidence): FaultHit[] {
 
 /** A forced expiry happens on the leader, but it's the client that it hits. */
 function withExpiredClient({ history }: ViolationEvidence, fault: FaultDescription): FaultDescription {
-  const expiry = notesOfType(history, 'session-expired').find(({ at, event }) => at === fault.at && event >= fault.event);
-  const client = expiry === undefined ? null : clientOfSession(history, expiry.note.session);
-  return client === null || fault.crashes.length > 0 ? fault : { ...fault, nodes: [client] };
+  const action = faultActionAt(history.faultSnapshots, fault.event);
+  if (action?.type !== 'expire' || 'connection' in action.client || 'app' in action.client) return fault;
+
+  const client = 'node' in action.client ? action.client.node : clientOfSession(history, action.client.session);
+  return client === null ? fault : { ...fault, nodes: [client] };
+}
+
+/** Returns the event of the rule that dropped the call's request or reply. The calls that fail with it lose the same connection. */
+function findDroppingRule({ history }: ViolationEvidence, call: ProgramCall): number | undefined {
+  if (call.kind === 'peer') return undefined;
+
+  const drop =
+    call.request.drop ?? history.requests.dropped.find(({ reply }) => reply !== undefined && reply.event === call.reply?.event)?.drop;
+  return drop && findRuleOnset(history.faultSnapshots, drop.rule);
 }
 
 /** A rule only waits for its message, so it interrupts nothing when it's set. */

@@ -3,6 +3,7 @@ import { pluralize } from '../../base/english.ts';
 import type { SourceLine } from '../../programs/program.ts';
 import { clientCallText, clientResultText } from '../../text/narration/client-calls.ts';
 import { shortTimeText } from '../../text/time.ts';
+import type { RequestLife } from '../../view/record/requests.ts';
 import type { FunctionAct, FunctionTrace } from '../../zookeeper/client/function-trace.ts';
 import { isWrite } from '../../zookeeper/server/protocol.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
@@ -14,6 +15,7 @@ import {
   printSentences,
   PROGRAM_STEPS_MAX,
   SLOW_US,
+  unansweredSentence,
   withPlace,
 } from './call-steps.ts';
 import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
@@ -146,18 +148,18 @@ function requestStep(evidence: ViolationEvidence, call: TracedCall, act: Act<'re
   const { operation, end } = act;
   const sent = momentOf(call, act.turn);
   const ended = end === null ? sent : momentOf(call, end.turn);
-  const latest = latestNote(evidence.history, 'client-returned', call.node, ended.event);
-  // A request that never left has xid 0, like the transactions that open and expire its session.
-  const reply = latest?.event === ended.event && ended !== sent && latest.note.xid > 0 ? latest : undefined;
+  const request = findRequest(evidence, call, act);
+  const reply = request?.reply;
 
   const flow = traceData(evidence);
-  const write = flow.writes.find(({ proposal: { note } }) => note.txn.session === reply?.note.session && note.txn.cxid === reply.note.xid);
+  const write = request && flow.writesByRequest.get(request);
   const missed = reply && findStaleWrite(flow, reply);
   const error = end && errorThrownBy(operation, end.answer);
   const isReconnecting = call.state.answers[act.turn - 1]?.error === 'CONNECTIONLOSS';
   const sentences = [
     ...(ended.at - sent.at >= SLOW_US && !isReconnecting ? [`The call was made at ${shortTimeText(sent.at)}.`] : []),
     ...fateSentences(operation, error, write),
+    ...(end === null && write !== undefined ? [unansweredSentence(operation, write)] : []),
     ...(missed === undefined ? [] : [staleSentence(missed)]),
   ];
 
@@ -172,6 +174,18 @@ function requestStep(evidence: ViolationEvidence, call: TracedCall, act: Act<'re
     paths: write?.changes.map(({ path }) => path) ?? pathsOf(operation),
     zxids: write === undefined ? [] : [write.zxid],
   };
+}
+
+/** A function's requests leave one at a time, so only the first without an answer can be on its way. Undefined if the act made none. */
+function findRequest({ history }: ViolationEvidence, call: TracedCall, act: Act<'request'>): RequestLife | undefined {
+  const turn = act.end?.turn ?? call.turns.length;
+  const first = call.acts.find((each) => each.kind === 'request' && (each.end?.turn ?? call.turns.length) === turn);
+  if (first !== act || turn === act.turn) return undefined;
+
+  const answeredIn = call.turns[turn]?.event;
+  return history.requests.all.find(
+    ({ invoked, reply }) => invoked.node === call.node && invoked.note.call === call.state.call && reply?.event === answeredIn,
+  );
 }
 
 function waitStep(evidence: ViolationEvidence, call: TracedCall, act: Act<'watch' | 'sleep'>, weight: number): StepCandidate {
@@ -223,6 +237,8 @@ function sessionSteps(evidence: ViolationEvidence, nodes: readonly number[], cal
     const body = bodyOf(proposal.note.txn);
     const node = clientOfSession(history, proposal.note.txn.session);
     if (node === null || body.type !== 'closeSession' || body.paths2Delete.length > 0) return [];
+    if (!history.commits.txns.some(({ txn }) => txn === proposal.note.txn)) return [];
+
     return { ...proposal, node, title: `${sessionEndText(evidence, node, proposal)}, which deletes no znode` };
   });
   const pauses = notesOfType(history, 'node-paused').map((each) => ({ ...each, title: `${names.node(each.node)} is paused` }));

@@ -22,16 +22,24 @@ export function itemSteps(evidence: ViolationEvidence, check: FailedCheck, item:
   const calls = item.calls.filter((call) => !item.implied.has(call) || call.node !== check.node || item.effects.includes(call));
   const groups = groupByKey(calls, (call) => `${call.node} ${siteOf(call)} ${requestText(call)} ${resultText(call)}`).slice(-GROUPS_MAX);
 
+  const deciding = findDecidingRead(item);
+  const weightOf = (call: ProgramCall): number => Math.max(weigh(item, call), call === deciding ? STEP_WEIGHTS.direct + 2 : 0);
+
   return groups.flatMap((group) => {
     const [first] = group;
     if (group.length < 3) {
       return group.map((call) =>
-        withSentences(itemStep(evidence, item, call, weigh(item, call)), ...lastTouchSentences(evidence, check, item, call)),
+        withSentences(itemStep(evidence, item, call, weightOf(call)), ...lastTouchSentences(evidence, check, item, call)),
       );
     }
 
     // A loop that gets nowhere is the symptom of a stuck item.
-    const step = itemStep(evidence, item, first, Math.max(weigh(item, first), check.isLate ? STEP_WEIGHTS.direct : 0));
+    const step = itemStep(
+      evidence,
+      item,
+      first,
+      Math.max(weightOf(group.find((call) => call === deciding) ?? first), check.isLate ? STEP_WEIGHTS.direct : 0),
+    );
     return withSentences(step, `The same happens ${group.length - 1} more times, until ${shortTimeText((group.at(-1) ?? first).sent.at)}.`);
   });
 }
@@ -96,6 +104,20 @@ function weigh({ hits, effects, calls, implied }: HarmedItem, call: ProgramCall)
   );
   const isLasting = write.changes.some((change) => change.kind !== 'delete' && !isEphemeralCreation(change));
   return STEP_WEIGHTS.cause + (isLasting ? 11 : 0) + (isObstacle ? 2 : 0);
+}
+
+/**
+ * Returns the check that let a process repeat a write: its last request about the item before that, if it's a read. A read of what the write
+ * itself changes only fetched the work.
+ */
+function findDecidingRead({ calls, effects, implied }: HarmedItem): ProgramCall | undefined {
+  const repeat = effects.findLast((call) => effects.some((each) => each.sent.event < call.sent.event && siteOf(each) === siteOf(call)));
+  const write = repeat && writeOf(repeat);
+  if (repeat === undefined || write === undefined) return undefined;
+
+  const before = calls.filter(({ node, end }) => node === repeat.node && end !== null && end.event <= repeat.sent.event);
+  const last = before.findLast((call) => call.kind === 'request' && (isAction(call) || !implied.has(call)));
+  return last?.kind === 'request' && !isAction(last) && !affects(write, last.operation) ? last : undefined;
 }
 
 /** Whether another call changed what this one read, before the reader's next lasting write. */

@@ -1,9 +1,10 @@
 /** Every call that the programs made, to ZooKeeper or to each other, with its line, its result, and the write that it committed. */
 import type { CallOutcome, SourceLine } from '../../programs/program.ts';
+import type { RequestLife } from '../../view/record/requests.ts';
 import { errorOf, type OperationResult } from '../../zookeeper/client/sequence.ts';
 import { isWrite, type Operation } from '../../zookeeper/server/protocol.ts';
 import { traceData, type Reply, type Write } from './data-flow.ts';
-import { clientOfSession, type ViolationEvidence } from './evidence.ts';
+import type { ViolationEvidence } from './evidence.ts';
 import { latestNote, notesOfType } from './history.ts';
 import type { Moment } from './sequence-record.ts';
 
@@ -20,6 +21,7 @@ interface CallBase {
 
 export interface RequestCall extends CallBase {
   readonly kind: 'request';
+  readonly request: RequestLife;
   readonly operation: Operation;
   readonly reply: Reply | undefined;
   readonly write: Write | undefined;
@@ -85,39 +87,15 @@ export function errorThrownBy({ op }: Operation, answer: OperationResult): strin
 }
 
 function listRequests(evidence: ViolationEvidence): RequestCall[] {
-  const { history, writes, places } = traceData(evidence);
-  const unclaimed = new Map(writes.map((write) => [`${write.proposal.note.txn.session} ${write.proposal.note.txn.cxid}`, write]));
-  // The requests of a recipe share its number.
-  const replies = new Map<string, { readonly reply: Reply; readonly write: Write | undefined }[]>();
-  for (const reply of notesOfType(history, 'client-returned')) {
-    const [call, request] = [`${reply.node} ${reply.note.call}`, `${reply.note.session} ${reply.note.xid}`];
-    const write = reply.note.xid > 0 ? unclaimed.get(request) : undefined;
-    replies.set(call, [...(replies.get(call) ?? []), { reply, write }]);
-    unclaimed.delete(request);
-  }
+  const { writesByRequest } = traceData(evidence);
+  return evidence.history.requests.all.flatMap((request): RequestCall[] => {
+    const { invoked: sent, origin, reply } = request;
+    if (origin?.by !== 'program') return [];
 
-  // Without a reply, there's no xid to match.
-  const claimWrite = (node: number, event: number, operation: Operation): Write | undefined => {
-    const paths = isWrite(operation) ? pathsOf(operation) : [];
-    const restart = notesOfType(history, 'node-up').find((each) => each.node === node && each.event > event)?.event ?? Infinity;
-    for (const [request, write] of unclaimed) {
-      const { proposal, changes } = write;
-      const isOwn = proposal.event > event && proposal.event < restart && clientOfSession(history, proposal.note.txn.session) === node;
-      if (!isOwn || !changes.some((change) => change.body !== null && paths.some((path) => change.path.startsWith(path)))) continue;
-      unclaimed.delete(request);
-      return write;
-    }
-    return undefined;
-  };
-
-  return notesOfType(history, 'client-invoked').flatMap(({ node, event, at, note: { call: id, operation } }): RequestCall[] => {
-    const place = places.get(`${node} ${id}`);
-    if (place === undefined) return [];
-
-    const call = { kind: 'request', id, node, place, sent: { event, at }, operation } as const;
-    const answered = replies.get(`${node} ${id}`)?.shift();
-    if (answered === undefined) return [{ ...call, end: null, error: null, reply: undefined, write: claimWrite(node, event, operation) }];
-    return [{ ...call, ...answered, end: answered.reply, error: errorThrownBy(operation, answered.reply.note) }];
+    const { call: id, operation } = sent.note;
+    const call = { kind: 'request', id, node: sent.node, place: origin.place, sent, operation, request } as const;
+    const error = reply === undefined ? null : errorThrownBy(operation, reply.note);
+    return [{ ...call, reply, end: reply ?? null, error, write: writesByRequest.get(request) }];
   });
 }
 

@@ -12,17 +12,6 @@ import { callsUpTo, jsonFields, listProgramCalls } from './program-calls.ts';
 import { errorOf } from '../../zookeeper/client/sequence.ts';
 import { isWrite } from '../../zookeeper/server/protocol.ts';
 
-export function findProposal(
-  { history }: ViolationEvidence,
-  { note: { session, xid } }: RecordedNoteOf<'client-returned'>,
-): RecordedNoteOf<'broadcast'> | undefined {
-  return notesOfType(history, 'broadcast').find(({ note }) => note.txn.session === session && note.txn.cxid === xid);
-}
-
-export function hasCommit(history: ViolationEvidence['history'], zxid: number): boolean {
-  return notesOfType(history, 'committed').some(({ note }) => note.zxid === zxid);
-}
-
 /** The last two things that the failing process learned, or only the last if the data has been traced. */
 export function culpritSteps(evidence: ViolationEvidence, isTraced: boolean): StepCandidate[] {
   const { history, clients, violation } = evidence;
@@ -126,7 +115,7 @@ function callSteps(evidence: ViolationEvidence, { note }: RecordedNoteOf<'call-r
 
 /** A script's request has no program's call, and keeps its zkCli command. */
 export function replyStep(evidence: ViolationEvidence, reply: RecordedNoteOf<'client-returned'>, weight: number): StepCandidate {
-  const call = listProgramCalls(evidence).findLast((each) => each.kind === 'request' && each.reply === reply);
+  const call = listProgramCalls(evidence).findLast((each) => each.kind === 'request' && each.reply?.note === reply.note);
   return call === undefined ? noteStep(evidence, reply, null, weight) : programCallStep(evidence, call, weight);
 }
 

@@ -10,6 +10,12 @@ import type { TracedRequest } from './requests.ts';
 
 export type Repeats = [TracedRequest, ...TracedRequest[]];
 
+/** How a request's call and reply lie around the moment at which it's told. */
+interface Timing {
+  readonly isCallEarlier: boolean;
+  readonly isReplyLater: boolean;
+}
+
 /** More requests than this are told by their first and last. */
 const LISTED_MAX = 6;
 
@@ -40,14 +46,14 @@ function isRepeat(evidence: ViolationEvidence, first: TracedRequest, next: Trace
 }
 
 /** Returns a clause, such as "alice calls create -s /n- twice → created /n-0000000000, then created /n-0000000001". */
-export function describeRepeats(evidence: ViolationEvidence, [first, ...later]: Repeats, isReplyLater: boolean): string {
+export function describeRepeats(evidence: ViolationEvidence, [first, ...later]: Repeats, { isCallEarlier, isReplyLater }: Timing): string {
   const who = evidence.names.node(first.sent.node);
   const last = later.at(-1) ?? first;
   const arrival = isReplyLater ? ', which arrives later' : '';
   const effect = findHiddenEffect(evidence, first);
   const ending = effect === undefined ? arrival : `, but it takes effect as ${evidence.names.zxid(effect.note.zxid)}`;
   const quote = (request: TracedRequest): string => `${commandText(request)} → ${resultText(evidence, request)}`;
-  if (later.length === 0) return `${who} calls ${quote(first)}${ending}`;
+  if (later.length === 0) return `${who}${isCallEarlier ? "'s" : ' calls'} ${quote(first)}${ending}`;
 
   const count = later.length + 1;
   if (later.some((request) => commandText(request) !== commandText(first))) {

@@ -6,9 +6,10 @@ import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { clientOfSession, unique, type ViolationEvidence } from './evidence.ts';
 import type { TimedClause } from './fault-sentences.ts';
 import { notesOfType } from './history.ts';
+import { delaySentences, findResult, isOvertaken, isPrompt } from './request-progress.ts';
 import { describeRepeats, findHiddenEffect, foldRepeats, setupSentences, type Repeats } from './request-sentences.ts';
 import { ACTIONS_MAX, selectRequests, type TracedRequest } from './requests.ts';
-import { findCommitNote, writeStep } from './write-steps.ts';
+import { writeStep } from './write-steps.ts';
 
 type Position = ReturnType<typeof stepPosition>;
 type Moments = readonly { readonly event: number }[];
@@ -88,10 +89,10 @@ function deservesStep({ isOnHarmed, operation: { op } }: TracedRequest): boolean
   return isOnHarmed || op === 'delete' || op === 'closeSession';
 }
 
-/** Whether it's a successful sync, a read without a watch, or the creation of an ordinary znode. */
-function isPlain({ operation, reply, isOnHarmed }: TracedRequest): boolean {
+/** Whether it's a sync that had nothing to wait for, a read without a watch, or the creation of an ordinary znode. */
+function isPlain({ operation, reply, life, isOnHarmed }: TracedRequest): boolean {
   if (isOnHarmed || reply?.note.error !== 'OK') return false;
-  if (operation.op === 'sync') return true;
+  if (operation.op === 'sync') return life?.pendingSync === undefined;
   if (operation.op === 'getData') return !operation.watch;
   if (operation.op !== 'create' || operation.mode !== 'PERSISTENT') return false;
   return (operation.data?.length ?? 0) <= PLAIN_DATA_BYTES_MAX && JSON.stringify(operation.acl) === JSON.stringify(OPEN_ACL_UNSAFE);
@@ -123,12 +124,11 @@ function isTold(steps: readonly StepCandidate[], { sent, reply, proposal }: Trac
   return steps.some(({ kind, zxids = [] }) => kind === 'request' && zxids.includes(proposal.note.zxid));
 }
 
-/** A write is told at its commit, as in the other steps, and a read at its reply. Without those, a request is told when it's sent. */
-function positionOf(evidence: ViolationEvidence, { sent, reply, proposal }: TracedRequest): Position {
-  const commit = proposal && findCommitNote(evidence, proposal);
-  const answer = reply?.note.type === 'client-returned' && reply.note.zxid >= 0 ? reply : undefined;
-  const moment = [commit, answer].find((each) => each !== undefined && each.event < evidence.violation.event) ?? sent;
-  return { ...stepPosition(moment), node: sent.node };
+/** A write is told at its commit, as in the other steps, and a read at its reply if that's prompt. Other requests are told when they're made. */
+function positionOf(evidence: ViolationEvidence, { sent, life }: TracedRequest): Position {
+  const result = life && !isOvertaken(evidence, life) ? findResult(evidence, life) : undefined;
+  const isAtResult = result !== undefined && (life?.proposal !== undefined || isPrompt(sent, result));
+  return { ...stepPosition(isAtResult ? result : sent), node: sent.node };
 }
 
 /** Whether something else is told between the request and its reply. */
@@ -139,22 +139,33 @@ function isInterrupted(evidence: ViolationEvidence, request: TracedRequest, mome
 }
 
 function requestClause(evidence: ViolationEvidence, repeats: Repeats, moments: Moments): string {
-  return describeRepeats(evidence, repeats, isInterrupted(evidence, repeats.at(-1) ?? repeats[0], moments));
+  const last = repeats.at(-1) ?? repeats[0];
+  const timing = { isCallEarlier: !isPrompt(last.sent, positionOf(evidence, last)), isReplyLater: isInterrupted(evidence, last, moments) };
+  return describeRepeats(evidence, repeats, timing);
 }
 
 function requestStep(evidence: ViolationEvidence, group: readonly [Repeats, ...Repeats[]], moments: Moments): StepCandidate {
   const [heading, ...later] = group;
   const requests = group.flat();
 
-  // A heading quotes the reply, so its step waits for that, unless something else is told in between.
+  // A heading quotes the reply, so its step waits for a prompt one, unless something else is told in between.
   const quoted = heading.at(-1) ?? heading[0];
-  const awaited = isInterrupted(evidence, quoted, moments) ? undefined : quoted.reply;
+  const { reply, life } = quoted;
+  const position = positionOf(evidence, quoted);
+  const isInOrder = !isInterrupted(evidence, quoted, moments) && (life === undefined || !isOvertaken(evidence, life));
+  const waits = reply !== undefined && isPrompt(position, reply) && isInOrder;
+
+  // Only the waits of the violation's own clients are worth the words.
+  const explainDelay = ([{ life }, repeat]: Repeats): string[] =>
+    repeat === undefined && evidence.clients.includes(life?.invoked.node ?? -1) ? delaySentences(evidence, life) : [];
+  const sequel = later.flatMap((each) => [`Then ${requestClause(evidence, each, moments)}.`, ...explainDelay(each)]);
+
   return {
-    ...(awaited === undefined ? positionOf(evidence, quoted) : stepPosition(awaited)),
+    ...(waits ? stepPosition(reply) : position),
     kind: 'request',
     weight: STEP_WEIGHTS.related,
     title: requestClause(evidence, heading, moments),
-    sentences: later.map((each) => `Then ${requestClause(evidence, each, moments)}.`),
+    sentences: [...explainDelay(heading), ...sequel],
     clients: unique(requests.map(({ sent }) => sent.node)),
     paths: unique(requests.flatMap(listPaths)),
     actionEvents: requests.flatMap(({ submitted }) => submitted ?? []),

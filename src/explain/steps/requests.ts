@@ -1,18 +1,13 @@
 /** Finds the requests that a story tells: all that were submitted in a short run, and those on the harmed znode. */
 import { listTreeChanges } from '../../ensemble/txn-view.ts';
 import { parentPath } from '../../properties/history/znode-history.ts';
+import { originOf, type CallOrigin, type RequestLife } from '../../view/record/requests.ts';
 import type { Submission } from '../../zookeeper/client/items.ts';
-import { isWrite, type Operation } from '../../zookeeper/server/protocol.ts';
-import { isListing, type Reply } from './data-flow.ts';
+import type { Operation } from '../../zookeeper/server/protocol.ts';
+import { isListing } from './data-flow.ts';
 import { unique, type ViolationEvidence } from './evidence.ts';
 import { MISSING_TXN_LABEL } from './headlines.ts';
-import { latestNote, notesOfType, type RecordedNoteOf } from './history.ts';
-import { findProposal } from './program-steps.ts';
-
-interface Request {
-  readonly sent: RecordedNoteOf<'client-invoked'>;
-  readonly reply: Reply | undefined;
-}
+import { notesOfType, type RecordedNoteOf } from './history.ts';
 
 /** A request, or a command that makes several, such as lock or deleteall. */
 export interface TracedRequest {
@@ -20,6 +15,8 @@ export interface TracedRequest {
   readonly sent: RecordedNoteOf<'client-invoked' | 'client-sequence'>;
   readonly reply: RecordedNoteOf<'client-returned' | 'client-sequence-done'> | undefined;
   readonly proposal: RecordedNoteOf<'broadcast'> | undefined;
+  /** Undefined for a command. */
+  readonly life: RequestLife | undefined;
   /** The event at which a script or a user submitted it. Programs and workloads make their own requests. */
   readonly submitted: number | undefined;
   /** Whether it concerns a znode that the violation names. */
@@ -35,70 +32,60 @@ const SUBMISSIONS_MAX = 500;
 /** Returns the requests to tell, and the znodes that the violation names. */
 export function selectRequests(evidence: ViolationEvidence): { readonly requests: TracedRequest[]; readonly paths: readonly string[] } {
   const { history, violation, scriptLines } = evidence;
-  const all = listRequests(evidence);
-  const submissions = listSubmissions(evidence);
-  const actions = unique([...submissions.values()].map((event) => scriptLines.get(event) ?? `click ${event}`));
-  const isShort = actions.length <= ACTIONS_MAX && submissions.size <= SUBMISSIONS_MAX;
+  const { all, origins } = history.requests;
+  const submissions = [...origins.values()].flatMap((origin) => submissionOf(origin) ?? []);
+  const actions = unique(submissions.map((event) => scriptLines.get(event) ?? `click ${event}`));
+  const isShort = actions.length <= ACTIONS_MAX && submissions.length <= SUBMISSIONS_MAX;
 
   // A recipe's steps tell its calls, such as lock, instead of the requests inside them.
-  const paths = ['I-MUTEX', 'I-RECIPE'].includes(violation.property) ? [] : listHarmedPaths(evidence, all);
+  const paths = ['I-MUTEX', 'I-RECIPE'].includes(violation.property) ? [] : listHarmedPaths(evidence);
   const followed = paths.length > 0 ? paths : listTransactionPaths(evidence);
-  const concerned = all.filter(({ sent }) => followed.some((path) => concerns(sent.note.operation, path)));
+  const concerned = all.filter(({ invoked }) => followed.some((path) => concerns(invoked.note.operation, path)));
   const onZnode = concerned.length > REQUESTS_ON_ZNODE_MAX ? [] : concerned;
 
-  const isWanted = (sent: TracedRequest['sent']): boolean => isShort && submissions.has(keyOf(sent));
-  const commands = notesOfType(history, 'client-sequence').filter(isWanted);
-  const isInCommand = ({ sent }: Request): boolean => commands.some((command) => keyOf(command) === keyOf(sent));
+  const commands = isShort ? listScriptCommands(evidence) : [];
+  const isWanted = ({ origin }: RequestLife): boolean =>
+    isShort && origin?.by === 'script' && !commands.some(({ submitted }) => submitted === origin.event);
   const plain = all
-    .filter((request) => onZnode.includes(request) || (isWanted(request.sent) && !isInCommand(request)))
+    .filter((request) => onZnode.includes(request) || isWanted(request))
     .map((request) => ({
-      ...request,
-      operation: request.sent.note.operation,
-      proposal: traceProposal(evidence, request, all),
+      operation: request.invoked.note.operation,
+      sent: request.invoked,
+      reply: request.reply,
+      proposal: request.proposal,
+      life: request,
+      submitted: submissionOf(request.origin),
       isOnHarmed: paths.length > 0 && onZnode.includes(request),
     }));
-  const whole = commands.map((sent) => ({
-    sent,
-    reply: notesOfType(history, 'client-sequence-done').find((done) => keyOf(done) === keyOf(sent)),
-    operation: sent.note.command,
-    proposal: undefined,
-    isOnHarmed: false,
-  }));
 
-  return { requests: [...whole, ...plain].map((request) => ({ ...request, submitted: submissions.get(keyOf(request.sent)) })), paths };
+  return { requests: [...commands, ...plain], paths };
 }
 
-function keyOf({ node, note }: { readonly node: number; readonly note: { readonly call: number } }): string {
-  return `${node} ${note.call}`;
+function submissionOf(origin: CallOrigin | undefined): number | undefined {
+  return origin?.by === 'script' ? origin.event : undefined;
 }
 
-function listSubmissions({ history }: ViolationEvidence): Map<string, number> {
-  const submissions = new Map<string, number>();
-  for (const { event, note } of notesOfType(history, 'acted')) {
-    if (note.action.type === 'invoke') submissions.set(keyOf({ node: note.action.node, note: note.action }), event);
-  }
-  return submissions;
-}
+function listScriptCommands({ history }: ViolationEvidence): TracedRequest[] {
+  return notesOfType(history, 'client-sequence').flatMap((sent) => {
+    const { call, command: operation } = sent.note;
+    const submitted = submissionOf(originOf(history.requests, sent.node, call));
+    if (submitted === undefined) return [];
 
-function listRequests({ history }: ViolationEvidence): Request[] {
-  // The requests of one command, such as deleteall, share its number and follow each other.
-  const replies = new Map<string, Reply[]>();
-  for (const reply of notesOfType(history, 'client-returned')) {
-    const queue = replies.get(keyOf(reply)) ?? [];
-    queue.push(reply);
-    replies.set(keyOf(reply), queue);
-  }
-  return notesOfType(history, 'client-invoked').map((sent) => ({ sent, reply: replies.get(keyOf(sent))?.shift() }));
+    const reply = notesOfType(history, 'client-sequence-done').find(({ node, note }) => node === sent.node && note.call === call);
+    return { operation, sent, reply, proposal: undefined, life: undefined, submitted, isOnHarmed: false };
+  });
 }
 
 /** Returns the znodes that the violation names, or else those of the request that its client was waiting for. */
-function listHarmedPaths({ paths, clients, violation }: ViolationEvidence, requests: readonly Request[]): readonly string[] {
+function listHarmedPaths({ paths, clients, violation, history }: ViolationEvidence): readonly string[] {
   if (paths.length > 0) return paths;
 
-  const awaited = requests.find(({ sent, reply }) => sent.node === clients[0] && (reply === undefined || reply.event === violation.event));
+  const awaited = history.requests.all.find(
+    ({ invoked, reply }) => invoked.node === clients[0] && (reply === undefined || reply.event === violation.event),
+  );
   if (awaited === undefined) return [];
 
-  const { operation } = awaited.sent.note;
+  const { operation } = awaited.invoked.note;
   const parts: readonly Operation[] = 'ops' in operation ? operation.ops : [operation];
   return unique(parts.flatMap((part) => ('path' in part && part.path !== null ? part.path : [])));
 }
@@ -121,20 +108,4 @@ function concerns(operation: Operation, path: string): boolean {
   const isCreate = 'mode' in operation && 'acl' in operation;
   if (isCreate && path.replace(/\d{10}$/, '') === operation.path) return true;
   return (isCreate || operation.op === 'delete') && parentPath(operation.path) === path;
-}
-
-function traceProposal(evidence: ViolationEvidence, request: Request, all: readonly Request[]): TracedRequest['proposal'] {
-  const { sent, reply } = request;
-  if (reply !== undefined) return reply.note.xid > 0 ? findProposal(evidence, reply) : undefined;
-
-  // Only a reply has the request's xid, but a session's writes are proposed in the order in which they were sent.
-  const session = latestNote(evidence.history, 'client-session', sent.node)?.note.session;
-  const own = all.filter((each) => each.sent.node === sent.node);
-  const answered = new Set(own.flatMap((each) => (each.reply?.note.session === session ? each.reply?.note.xid : [])));
-  const crashed = latestNote(evidence.history, 'node-down', sent.node)?.event ?? 0;
-  const waiting = own.filter((each) => each.reply === undefined && each.sent.event > crashed && isWrite(each.sent.note.operation));
-  const proposals = notesOfType(evidence.history, 'broadcast').filter(
-    ({ event, note: { txn } }) => event > crashed && txn.session === session && txn.cxid > 0 && !answered.has(txn.cxid),
-  );
-  return proposals[waiting.indexOf(request)];
 }

@@ -1,12 +1,16 @@
 /** Steps about how a server got its data: synchronization, truncation, snapshots, and recovery. */
 import { joinWithAnd, pluralize } from '../../base/english.ts';
 import { counterOf } from '../../base/zxid.ts';
+import { describeNote } from '../../text/narration/narrate.ts';
 import { stepPosition, STEP_WEIGHTS, zxidRangeText, type StepCandidate } from './candidate.ts';
+import { isCleared } from './cleared-faults.ts';
 import { nodeOfSid, unique, type ViolationEvidence } from './evidence.ts';
 import { notesOfType, latestNote, type RecordedNoteOf } from './history.ts';
 
 /** Invariants about what a server has on disk or in memory, as opposed to what it tells clients. */
 const DATA_INVARIANTS: readonly string[] = ['I-AGR', 'I-CFG', 'I-CODE', 'I-DIG', 'I-INT', 'I-LOG', 'I-PO', 'I-REC', 'I-TREE', 'I-UNC'];
+
+const DISK_FAILURES_MAX = 2;
 
 /** `buggy` is the node of the server that hit the bug, or -1. */
 export function storageSteps(evidence: ViolationEvidence, buggy: number): StepCandidate[] {
@@ -20,7 +24,31 @@ export function storageSteps(evidence: ViolationEvidence, buggy: number): StepCa
     ...discardSteps(evidence, server),
     ...recoverySteps(evidence, server, weight),
     ...purgeSteps(evidence, server),
+    ...diskFailureSteps(evidence, [...evidence.servers, buggy]),
   ];
+}
+
+/** A disk fault does nothing until an operation fails, so this returns the first that failed after each of the latest such faults. */
+function diskFailureSteps(evidence: ViolationEvidence, concerned: readonly number[]): StepCandidate[] {
+  const { history, names } = evidence;
+  const faults = notesOfType(history, 'acted').filter(({ note }) => note.action.type === 'disk');
+  const firsts = new Map<number, RecordedNoteOf<'disk-failed'>>();
+  for (const failure of notesOfType(history, 'disk-failed')) {
+    const fault = faults.findLast(
+      ({ event, note: { action } }) => event < failure.event && 'node' in action && action.node === failure.node,
+    );
+    if (fault !== undefined && !firsts.has(fault.event)) firsts.set(fault.event, failure);
+  }
+
+  const needed = [...firsts].flatMap(([event, failure]) => (isCleared(evidence, { events: [event] }) ? [] : failure));
+  return needed.slice(-DISK_FAILURES_MAX).map((failure) => ({
+    ...stepPosition(failure),
+    kind: 'fault',
+    weight: concerned.includes(failure.node) ? STEP_WEIGHTS.direct : STEP_WEIGHTS.related + 1,
+    title: `${names.node(failure.node)} ${describeNote(failure.note, names)}`,
+    sentences: [],
+    servers: [failure.node],
+  }));
 }
 
 function latestSync({ history, ensemble }: ViolationEvidence, node: number, upTo = Infinity): RecordedNoteOf<'sync-plan'> | undefined {

@@ -13,7 +13,7 @@ import { describeFault, type ConnectionLoss } from '../../text/connection-loss.t
 import type { ErrorCode } from '../../zookeeper/server/protocol.ts';
 import { hasSession } from '../../zookeeper/server/session-table.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
-import { faultActionAt } from '../record/fault-spans.ts';
+import { faultActionAt, findRuleOnset } from '../record/fault-spans.ts';
 import { findFaultBehind, isServerParting } from './lost-role.ts';
 import { blockingFaults } from './obstacles.ts';
 import type { RecordedRun } from './timeouts.ts';
@@ -65,7 +65,7 @@ export function recordConnectionFault(
   if (note.type === 'too-many-connections' && input !== null && 'link' in input)
     closed.set(Number(input.link), { event, why: note.type, notes: [note] });
   if (note.type === 'packet-dropped' && note.why === 'reset' && effect?.type === 'send')
-    closed.set(effect.link, { event, why: note.packet === 'OP' ? 'lose-request' : 'lose-reply', notes: [] });
+    closed.set(effect.link, { event, why: note.packet === 'OP' ? 'lose-request' : 'lose-reply', notes: [note] });
   if (note.type === 'session-invalid' || note.type === 'session-moved') rejected.set(note.session, { event, note });
   if (isServerParting(note)) partings.set(event, [...(partings.get(event) ?? []), note]);
   if (note.type === 'left-role' && (left.get(node) ?? 0) < (serving.get(node) ?? 0)) left.set(node, event);
@@ -114,8 +114,11 @@ export function explainLostConnection(run: RecordedRun, loss: LostConnection, fa
   const close = faults.closed.get(loss.link);
   if (close === undefined || close.event < loss.since) return explainByState(run, loss, faults);
   const server = makeNameLookup(run.ensemble).node(loss.server);
-  if (close.why === 'lose-reply' || close.why === 'lose-request')
-    return blame({ why: 'reset', verb: close.why }, findSpentRules(run, close.event));
+  if (close.why === 'lose-reply' || close.why === 'lose-request') {
+    const rules = close.notes.flatMap((note) => (note.type === 'packet-dropped' ? (note.rule ?? []) : []));
+    const onsets = rules.flatMap((rule) => findRuleOnset(run.evidence.faultSnapshots, rule) ?? []);
+    return blame({ why: 'reset', verb: close.why }, onsets);
+  }
   if (CONSEQUENT_CLOSES.includes(close.why)) return explainByState(run, loss, faults) ?? blame({ why: 'closed', server, code: close.why });
   const reason = close.why === 'server-closed' ? explainHangUp(server, loss, faults) : explainRefusal(server, loss, close);
   return reason && blame(reason);
@@ -123,14 +126,6 @@ export function explainLostConnection(run: RecordedRun, loss: LostConnection, fa
 
 function blame(reason: ConnectionLoss, faults: readonly number[] = []): ExplainedLoss {
   return { reason, faults };
-}
-
-/** The message rules that this event used up. One that has more packets to lose can't be told from the others. */
-function findSpentRules({ evidence: { faultSnapshots } }: RecordedRun, event: number): number[] {
-  const rulesAfter = (id: number): number[] =>
-    (faultSnapshots[countUpToEvent(faultSnapshots, id) - 1]?.obstacles ?? []).flatMap((each) => (each.source === 'rule' ? each.event : []));
-  const left = rulesAfter(event);
-  return rulesAfter(event - 1).filter((rule) => !left.includes(rule));
 }
 
 /** Explains why a server closed the connection in an orderly way, after its last packet. */

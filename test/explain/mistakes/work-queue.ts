@@ -4,6 +4,7 @@ import { edited } from '../../lab/log/edits.ts';
 import { FIXES, REPAIRED } from '../../lab/repair/fixes.ts';
 
 interface QueueMistake {
+  /** The start of a scenario's file name, or a scenario of its own. */
   readonly run: string;
   readonly source: string;
   readonly tells: readonly RegExp[];
@@ -18,6 +19,20 @@ const NAMED = "zk.multi([{ create: `/state/${order}` }, { create: `/queue/${orde
 const ADD = "zk.set('/balance', String(Number(text) + price), stat.version)";
 const REMOVE = 'zk.delete(`/queue/${job}`)';
 
+const TWO_LOST_REPLIES = `program: starter.ts
+clients:
+  - { name: frontend, run: frontend, timeout: 4s, start: none }
+  - { name: worker, count: 2, run: worker, timeout: 4s, start: none }
+  - { name: shop, program: shop.ts, run: shop, timeout: 4s, start: none }
+  - setup
+script:
+  - until: all serving
+  - setup: multi { create /queue; create /claims; create /state; create /balance 0 }
+  - lose-reply: { client: frontend, op: write }
+  - lose-reply: { client: worker1, op: set, path: /balance }
+  - start: [frontend, worker1, shop]
+  - until: shop reports booked above 1`;
+
 const changed = (...edits: (readonly [string, string])[]): string => edited(REPAIRED, edits);
 
 export const QUEUE_MISTAKES: Readonly<Record<string, QueueMistake>> = {
@@ -31,6 +46,24 @@ export const QUEUE_MISTAKES: Readonly<Record<string, QueueMistake>> = {
       /set \/balance.*second time/,
     ],
     order: 'order-3',
+  },
+  'records an order only after it has booked it': {
+    run: TWO_LOST_REPLIES,
+    source: changed(
+      [ACCEPT, "zk.create(`/queue/${order}`, order).catch(ignore('NODEEXISTS'))"],
+      [
+        `await ${BOOK}`,
+        `if (await zk.exists(\`/state/\${job}\`)) return ${REMOVE};\n  await ${BOOK}\n  await zk.create(\`/state/\${job}\`);`,
+      ],
+    ),
+    tells: [
+      /reply to frontend/,
+      /set \/balance.*CONNECTIONLOSS.*commits the write anyway/,
+      /exists \/state\/order-1 → null/,
+      /set \/balance.*second time/,
+    ],
+    innocent: /claims/,
+    order: 'order-1',
   },
   'deletes the job before it books': {
     run: 'hidden-4',

@@ -195,6 +195,8 @@ export const CLIENT_WORDINGS = {
   'earlier-watch': (f: Client) => `${f.client} had set its watch in an earlier session`,
   'interrupted-watch': (f: Watched & { event: number; isOneTime: boolean }) =>
     `${f.client} was disconnected during ${f.write}, and ${f.isOneTime ? 'a restored watch sees only the state that it finds' : "a persistent watch doesn't report what it missed"}`,
+  'unrestored-watch': (f: Watched & { event: number }) =>
+    `${f.client} was disconnected during ${f.write}, and its watch on ${f.path} hadn't been restored yet`,
   'never-written': (f: Client & { path: string; reported: string; wanted: string }) =>
     `${f.client} had reported the "${f.reported}" that it read from ${f.path}, and no committed write had set that znode to "${f.wanted}"`,
   unreported: (f: { names: readonly string[]; key: string }, { because }: Context) =>

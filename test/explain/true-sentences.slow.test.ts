@@ -1,0 +1,128 @@
+// An explanation states what happened, where a likelier story would be false.
+
+import { expect, test } from 'vitest';
+import { explainViolation } from '../../src/explain/explain-violation.ts';
+import { earliestViolation, runToCompletion } from '../../src/explain/run-in-slices.ts';
+import { clientSteps } from '../../src/explain/steps/client-steps.ts';
+import { gatherEvidence } from '../../src/explain/steps/evidence.ts';
+import { makeRunHistory, recordLatestEvent } from '../../src/explain/steps/history.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
+import { runText, scenarioWith } from '../programs/run-program.ts';
+import { explainScript } from './explain-script.ts';
+
+/** Returns a line for each step. */
+function tell(text: string): string {
+  const { run, result } = runText(text);
+  const { steps } = runToCompletion(explainViolation(run.scenario, {}, earliestViolation(result)!));
+  return steps.map(({ title, text: body, sequel, scriptLines }) => `${title} [${scriptLines.join()}] ${body} ${sequel}`).join('\n');
+}
+
+const WIPE = 'kill: all, wipe: all, start: all, until: all serving';
+
+test('a write whose client is killed before the reply is told once, with its line', () => {
+  const story = tell(
+    `clients: [{ name: bob, servers: s1 }]\nscript: [until: bob is connected, { bob: create /a, async: true },\n until: /a exists on leader, kill: bob, wait: 1s, ${WIPE}]`,
+  );
+
+  expect(story.match(/.*create \/a.*?\]/g)).toEqual([expect.stringMatching(/commits 1\.2, bob's create \/a \[2\]$/)]);
+});
+
+test("of two equal calls in flight, the second isn't a retry", () => {
+  const source = `export async function app(zk) {
+    await zk.sleep(1000);
+    await Promise.all([1, 2].map(() => zk.create('/n-', '', { sequential: true }).catch(() => {})));
+  }`;
+  const script = [{ 'lose-reply': { client: 'app', op: 'create' } }, { wait: '3s' }];
+  const story = tell(scenarioWith(source, { script, eventually: ['/n-0000000001 missing on leader'] }));
+
+  expect(story).toMatch(/CONNECTIONLOSS.*It commits as/);
+  expect(story).not.toContain('retry');
+});
+
+test('a change of an ACL whose reply is lost is said to take effect', () => {
+  const source = `export async function app(zk) {
+    await zk.create('/a');
+    await zk.command('setAcl /a world:anyone:r');
+  }`;
+  const script = [{ 'lose-reply': { client: 'app', skip: 1 } }, { wait: '3s' }];
+
+  expect(tell(scenarioWith(source, { script }))).toMatch(/CONNECTIONLOSS.*commits the write anyway/);
+});
+
+test('a lost event of a recursive watch names the watched znode and the changed one', () => {
+  const script = 'a: create /app, a: addWatch -m PERSISTENT_RECURSIVE /app, a: get -w /app, a: create /app/x, wait: 20s';
+
+  expect(tell(`mutations: [ZOOKEEPER-4466]\nclients: [a]\nscript: [until: a is connected, ${script}]`)).toContain(
+    "a's recursive watch on /app never fired for the change to /app/x at zxid 1.3",
+  );
+});
+
+test.for([
+  ['fail: append', /^s\d fails to write to log\.\w+ \[/m],
+  ['full: true', /^s\d fails to write to log\.\w+ because its disk is full/m],
+  ['fail: fsync', /^s\d fails to fsync log\.\w+ \[/m],
+] as const)('a disk operation that failed is a step that names its file: %s', ([fault, expected]) => {
+  const script = `a: create /a, disk: { server: all, ${fault} }, { a: set /a 1, async: true }, wait: 100ms, calm: all, ${WIPE}`;
+
+  expect(tell(`clients: [{ name: a, servers: s3 }]\nscript: [until: all serving, ${script}]`)).toMatch(expected);
+});
+
+test('an action on several servers keeps the other names that it mentions', () => {
+  const script = `until: all serving, add: { server: "s6, s7", voters: "s4, s6, s7" }, restart: { server: s4, voters: "s4, s6, s7" },
+  until: 2 of all are LEADING, a: create /a`;
+
+  expect(tell(`ensemble: { servers: 5 }\nclients: [{ name: a, servers: s1 }]\nscript: [${script}]`)).toContain(
+    's4 is restarted with s4, s6, s7 as voters (the same on s6 and s7)',
+  );
+});
+
+test.for([
+  ['s1: missing', [], 'create /stock 5'],
+  ['s1: /stock = 9', ['a: create /stock 9'], 'set /stock 5'],
+] as const)("a line blames the lost write that it wanted, and isn't said to fail anyway: %s", ([, setup, write]) => {
+  const script = [...setup, 'wait: 1s', 'stop: s1', `a: ${write}`, 'a: set /stock 4', 'stop: s2, s3', 'wipe: s2', 'start: s1, s2'];
+  const rest = 'clients: [{ name: a, servers: [s2, s3] }]\nexpect: [violates: I-LOSS]';
+  const { cause, remarks } = explainScript(rest, [...script, 'until: leader elected', 'wait: 100ms', 'check: /stock = 5 on s1']);
+
+  expect(cause).toContain(`a's ${write} had been committed`);
+  expect(remarks).toEqual([expect.stringMatching(/fails differently without any fault.* \(it finds "s1: 4"\)\.$/)]);
+});
+
+test("a client's pause isn't counted as a silent connection", () => {
+  const script = ['a: ls /', 'workload: { clients: a, do: set / $n, rate: 5/s }', 'wait: 1s', '{ pause: a, for: 12s }', 'wait: 7s'];
+  const rest = 'clients: [{ name: a, timeout: 4s }]\nexpect: [a has throughput above 4.5/s]';
+  const { cause } = explainScript(rest, [...script, 'cut-off: a', 'wait: 19s']);
+
+  expect(cause).toContain('12.0 s in a pause (on a)');
+  expect(cause).not.toContain('brought no answer');
+});
+
+test("a restored watch that has fired isn't said to have missed the change", () => {
+  const away = [
+    'cut-off: b',
+    'disconnect: b',
+    'hold: { type: EVENT, to: b, times: 2 }',
+    'a: set /w 1',
+    'let-back: b',
+    'until: b is connected',
+  ];
+  const script = ['a: create /w', 'b: stat -w /w', ...away, 'wait: 50ms', 'check: b received NodeDataChanged /w'];
+
+  expect(explainScript('clients: [a, b]', script).cause).toContain('NodeDataChanged');
+});
+
+test.for([
+  ['isolate: leader', 's3 decides to expire'],
+  ['pause: a', 's3 expires'],
+])('a heading states an expiry only if it was committed: %s', ([fault, expected]) => {
+  const script = `until: a is connected, ${fault}, wait: 8s, heal: all, ${WIPE}`;
+  const run = openRun(parseScenario(`clients: [{ name: a, timeout: 4s, servers: s1 }]\nscript: [${script}]`, 't'), { traced: true });
+  const history = makeRunHistory([]);
+  const violation = earliestViolation(runToEnd(run, (ensemble) => recordLatestEvent(history, ensemble)))!;
+
+  const { ensemble, monitor } = run;
+  const replayed = { violation, history, ensemble, ghost: monitor.checker.state.ghost, needed: [], unneeded: [], scriptLines: new Map() };
+  const steps = clientSteps({ ...gatherEvidence(replayed), clients: ensemble.clients.map(({ node }) => node) });
+  expect(steps.map(({ title }) => title)).toContain(`${expected} a's session`);
+});
