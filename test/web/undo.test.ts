@@ -1,11 +1,12 @@
 // Undo between two events, where several moments share one event number.
 
 import { expect, test } from 'vitest';
-import { clicksOf, undoAction } from '../../web/worker/branches.ts';
+import { branchInfo, clicksOf, undoAction } from '../../web/worker/branches.ts';
 import { performClick } from '../../web/worker/perform-action.ts';
+import { restoreSession } from '../../web/worker/restore-branches.ts';
 import { activeBranch, goTo } from '../../web/worker/session.ts';
 import { moveTo } from '../../web/worker/seek.ts';
-import { sessionAt } from './moment.ts';
+import { scenarioText, sessionAt } from './moment.ts';
 
 const FAULT_US = 3_300_000;
 
@@ -20,6 +21,16 @@ test.for([-1000, 0, 1000])('an undone fault stays undone after another one, %i Â
   const session = withFault();
   undoAction(session, Infinity);
   performClick(session, 'isolate: s2', FAULT_US + offsetUs);
+  undoAction(session, Infinity);
+  expect(clicksOf(activeBranch(session))).toEqual([]);
+});
+
+test('an undone fault stays undone after a reload', () => {
+  const before = withFault();
+  undoAction(before, Infinity);
+  const source = { text: scenarioText('basics/live-ensemble'), file: 'live.yaml', event: activeBranch(before).from };
+  const session = restoreSession(source, branchInfo(before), () => {});
+  performClick(session, 'isolate: s2', FAULT_US - 1000);
   undoAction(session, Infinity);
   expect(clicksOf(activeBranch(session))).toEqual([]);
 });

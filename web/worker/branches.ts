@@ -63,7 +63,7 @@ export function branchInfo({ branches, active }: Session): BranchInfo {
   return {
     active,
     branches: branches.map((each) => {
-      const { id, run, overrides, name, from, parent, simulation, chaos } = each;
+      const { id, run, overrides, name, from, parent, isFromUndo, simulation, chaos } = each;
       return {
         id,
         name,
@@ -72,6 +72,7 @@ export function branchInfo({ branches, active }: Session): BranchInfo {
         overrides,
         from,
         parent,
+        isFromUndo,
         chaos: chaos?.settings ?? null,
         events: simulation.ensemble.world.events,
         clicks: clicksOf(each),

@@ -32,7 +32,7 @@ export function restoreSession({ text, file, event }: SavedSource, { branches, a
     if (saved.parent !== -1) growFromParent(session, saved, progress);
     else if (i > 0) session.branches.push({ ...activeBranch(openRoot(saved)), id: session.nextId++ });
     chooseBranch(session, i, Infinity);
-    activeBranch(session).name = saved.name;
+    Object.assign(activeBranch(session), { name: saved.name, isFromUndo: saved.isFromUndo === true });
   }
   // Chaos is switched on last, because its earlier faults are among the clicks.
   for (const [i, { chaos }] of branches.entries()) {
