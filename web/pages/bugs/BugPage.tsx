@@ -1,5 +1,6 @@
 /** One bug: what goes wrong, the steps of its run, the fix, the affected releases, and the evidence. */
 import type { ReactElement } from 'react';
+import type { ExplanationStep } from '../../../src/explain/steps/explanation.ts';
 import { BUG_CATEGORY_TEXT } from '../../../src/text/bugs/releases.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
@@ -79,37 +80,35 @@ function BugSteps({ bug }: { readonly bug: CatalogBug }): ReactElement | null {
   if (typeof run === 'string') return <p className="bug-steps error">{BUG_PAGE_TEXT.failed(run)}</p>;
   if (run === undefined) return <output className="bug-waiting muted">{BUG_PAGE_TEXT.running}</output>;
   const { steps, invariant, brokenRule } = run.explanation;
+  const distanceOf = ({ event }: ExplanationStep): number => Math.abs(event - (brokenRule?.event ?? 0));
+  const [breaking] = steps.toSorted((a, b) => distanceOf(a) - distanceOf(b));
   return (
-    <>
-      {brokenRule !== null && (
-        <div className="bug-rule">
-          <BrokenRuleCard brokenRule={brokenRule} target={`#s=${bug.scenario.id}&e=${brokenRule.event}`} />
-        </div>
-      )}
-      <ol className="bug-steps" aria-label={BUG_PAGE_TEXT.steps} data-steps={steps.length}>
-        {steps.map(({ number, kind, event, title, text, contrast, sequel, mistake }, i) => (
-          <li key={number} className={kind === 'violation' ? 'bug-card bug-violation' : 'bug-card'}>
-            <StepDiagram run={run} index={i} />
-            <div className="bug-card-text">
-              <h2>
-                <StepBadge step={number} isBad={kind === 'violation'} />
-                <a href={`#s=${bug.scenario?.id}&e=${event}`}>
-                  <StepTitle title={title} isBug={mistake !== undefined} />
-                </a>
-              </h2>
-              <p className="muted">{contrast === null ? `${text} ${sequel}` : text}</p>
-              {contrast !== null && <BugVersusFix contrast={contrast} />}
-              {contrast !== null && sequel !== '' && <p className="muted">{sequel}</p>}
-              {kind === 'violation' && (
-                <p className="muted">
-                  <BrokenInvariant invariant={invariant} />
-                </p>
-              )}
-            </div>
-          </li>
-        ))}
-      </ol>
-    </>
+    <ol className="bug-steps" aria-label={BUG_PAGE_TEXT.steps} data-steps={steps.length}>
+      {steps.map(({ number, kind, event, title, text, contrast, sequel, mistake }, i) => (
+        <li key={number} className={kind === 'violation' ? 'bug-card bug-violation' : 'bug-card'}>
+          <StepDiagram run={run} index={i} />
+          <div className="bug-card-text">
+            <h2>
+              <StepBadge step={number} isBad={kind === 'violation'} />
+              <a href={`#s=${bug.scenario?.id}&e=${event}`}>
+                <StepTitle title={title} isBug={mistake !== undefined} />
+              </a>
+            </h2>
+            <p className="muted">{contrast === null ? `${text} ${sequel}` : text}</p>
+            {contrast !== null && <BugVersusFix contrast={contrast} />}
+            {contrast !== null && sequel !== '' && <p className="muted">{sequel}</p>}
+            {brokenRule !== null && number === breaking?.number && (
+              <BrokenRuleCard brokenRule={brokenRule} target={`#s=${bug.scenario?.id}&e=${brokenRule.event}`} />
+            )}
+            {kind === 'violation' && (
+              <p className="muted">
+                <BrokenInvariant invariant={invariant} />
+              </p>
+            )}
+          </div>
+        </li>
+      ))}
+    </ol>
   );
 }
 

@@ -28,9 +28,15 @@ export function explainFile(text: string): ExplainedRun | null {
   const explanation = knownExplanation(activeBranch(session));
   if (explanation === null) return null;
 
-  const stages = explanation.steps.map(({ event }) => {
+  const stages = explanation.steps.map(({ event, kind, title, text }) => {
     goTo(session, event);
-    return frameAt(session, { logs: null, list: null, timeline: null }).stage;
+    const { stage } = frameAt(session, { logs: null, list: null, timeline: null });
+    return kind !== 'violation' && /epoch/i.test(title + text) ? withEpochs(stage) : stage;
   });
   return { explanation, stages };
+}
+
+/** A small card has room for a znode or an epoch. A new leader's is the one that it was elected with. */
+function withEpochs(stage: StageViewModel): StageViewModel {
+  return { ...stage, subject: null, servers: stage.servers.map((server) => ({ ...server, isLeaderElect: false })) };
 }
