@@ -63,6 +63,7 @@ export const EXPERIMENT_TEXT = {
   stop: 'Stop',
   resume: 'Continue',
   results: 'Results',
+  stored: 'Stored results:',
   waiting: 'No run has finished yet.',
   unmeasured: (name: string): string => `No finished run measured ${name}.`,
   measurement: 'Measurement',

@@ -75,6 +75,7 @@ export function HuntResults({ hunt }: { readonly hunt: HuntViewState }): ReactEl
 function Figures({ hunt }: { readonly hunt: HuntViewState }): ReactElement {
   const { cards, boxes, runs, events, coverage, ms, workers, canary, faults } = hunt;
   const pace = runs / Math.max(0.001, ms / 1000);
+  const effects = hunt.phase === 'running' && cards.length === 0 ? describeEffects(hunt, runs) : [];
   const figures = [
     [formatCount(runs), HUNT_TEXT.runs],
     [pace > 0 && pace < 1 ? pace.toFixed(1) : formatCount(Math.round(pace)), HUNT_TEXT.pace],
@@ -92,11 +93,16 @@ function Figures({ hunt }: { readonly hunt: HuntViewState }): ReactElement {
           </div>
         ))}
       </dl>
-      {hunt.phase === 'running' && cards.length === 0 && describeEffects(hunt, runs).map((text) => <p key={text}>{text}</p>)}
       <RunGrid boxes={boxes} />
       <p className="muted small">{HUNT_TEXT.legend(boxes.each)}</p>
       {canary !== null && cards.length === 0 && (
         <p className={canary.found ? '' : 'error'}>{canaryText(canary.mutation, canary.found, canary.runs)}</p>
+      )}
+      {effects.length > 0 && (
+        <details className="small">
+          <summary>{HUNT_TEXT.searched}</summary>
+          <p className="muted">{effects.join(' ')}</p>
+        </details>
       )}
       <details className="small">
         <summary>{HUNT_TEXT.faults}</summary>

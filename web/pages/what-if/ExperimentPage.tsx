@@ -13,6 +13,7 @@ import { readExperimentDraft } from './draft.ts';
 import { Results } from './Results.tsx';
 import { loadExperiment, useExperiment } from './run-experiment.ts';
 import { Settings } from './Settings.tsx';
+import { StoredPlot } from './StoredPlot.tsx';
 import './experiment.css';
 
 const ExperimentEditor = lazy(async () => ({ default: (await import('./ExperimentEditor.tsx')).ExperimentEditor }));
@@ -25,13 +26,17 @@ export function ExperimentPage(): ReactElement {
   useEffect(() => void loadExperiment(wanted), [wanted]);
   // After an edit, the old results stay until the new ones are ready, so that the focus isn't lost.
   if (id === wanted && !isEverShown) setEverShown(true);
+  const builtIn = builtInExperiments().find((each) => each.id === wanted);
+  const stored = builtIn && <StoredPlot id={wanted} title={builtIn.title} className="experiment-stored" note={EXPERIMENT_TEXT.stored} />;
   if (id === null || (id !== wanted && !isEverShown)) {
     // A built-in experiment's question is known before a worker has checked its settings.
-    const builtIn = builtInExperiments().find((each) => each.id === wanted);
     return (
       <div className="site-page experiment-page">
         <Heading title={builtIn?.title} text={builtIn?.text ?? ''} />
-        <output className="experiment-card experiment-loading muted">{EXPERIMENT_TEXT.loading}</output>
+        <div className="experiment-card experiment-loading">
+          <output className="muted">{EXPERIMENT_TEXT.loading}</output>
+          {stored}
+        </div>
       </div>
     );
   }
@@ -57,7 +62,7 @@ export function ExperimentPage(): ReactElement {
       {summary !== null && (
         <div className="experiment-columns">
           <Settings text={text} summary={summary} error={isEditing ? null : error} onEdit={() => setEditorOpen(true)} />
-          <Results summary={summary} />
+          <Results summary={summary} stored={text === builtIn?.text && stored} />
         </div>
       )}
     </div>

@@ -1,24 +1,22 @@
 /** What if?: the built-in experiments, each with a image of its stored results. */
-import { useEffect, useMemo, type ReactElement } from 'react';
-import { layOutSpread } from '../../../src/experiment/plot/spread-plot.ts';
-import { restoreResults, type StoredResults } from '../../../src/experiment/stored-results.ts';
+import { useEffect, type ReactElement } from 'react';
+import type { StoredResults } from '../../../src/experiment/stored-results.ts';
 import { readHeaderField } from '../../../src/scenario/header.ts';
 import { Icon } from '../../browser/icons.tsx';
-import { PlotImage } from '../../browser/ui/PlotView.tsx';
 import { builtInExperiments } from '../../run/open-experiment.ts';
 import type { LibraryScenario } from '../../run/scenarios.ts';
 import { addressOf } from '../../store/route.ts';
-import { GALLERY_TEXT, plotCaption } from '../../text/what-if.ts';
+import { GALLERY_TEXT } from '../../text/what-if.ts';
 import { searchWorkerCount } from '../../worker/jobs/job-client.ts';
 import { LEADING_MEASUREMENTS } from './leading-measurement.ts';
 import { stopExperiment } from './run-experiment.ts';
 import { findStoredResults } from './stored-results.ts';
+import { StoredPlot } from './StoredPlot.tsx';
 import './gallery.css';
 
 const FIRST = ['failover', 'ensemble-size', 'three-sites', 'large-snapshot', 'rolling-restart', 'noisy-tenant'];
 /** A rough figure for one worker, with every invariant checked. */
 const EVENTS_PER_SECOND = 100_000;
-const IMAGE = { width: 340, height: 132 };
 
 export function GalleryPage(): ReactElement {
   useEffect(stopExperiment, []);
@@ -55,7 +53,7 @@ function Card({ experiment: { id, title, text } }: { readonly experiment: Librar
   const results = findStoredResults(id, LEADING_MEASUREMENTS.get(title));
   return (
     <li>
-      {results !== undefined && <Thumbnail id={id} results={results} />}
+      <StoredPlot id={id} title={title} className="gallery-image" />
       <h2>
         <a href={addressOf('experiment', id)}>{title}</a>
       </h2>
@@ -71,19 +69,4 @@ function Card({ experiment: { id, title, text } }: { readonly experiment: Librar
 function describeCost({ rows, events }: StoredResults): string {
   const runs = rows.flatMap(({ figures }) => figures).length;
   return GALLERY_TEXT.cost(runs, events / EVENTS_PER_SECOND / Math.min(runs, searchWorkerCount()));
-}
-
-function Thumbnail({ id, results }: { readonly id: string; readonly results: StoredResults }): ReactElement {
-  const { measurement, variables } = results;
-  const plot = useMemo(() => {
-    const rowHeight = IMAGE.height / results.rows.length;
-    return layOutSpread(restoreResults(results), results.measurement, { width: IMAGE.width, rowHeight, isCompact: true });
-  }, [results]);
-  const names = variables.map(({ name }) => name);
-  return (
-    <div className="gallery-image">
-      <p className="small muted">{plotCaption(id, measurement, names)}</p>
-      <PlotImage plot={plot} />
-    </div>
-  );
 }

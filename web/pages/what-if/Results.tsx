@@ -1,5 +1,5 @@
 /** An experiment's answer, a dot for each run, its lines' results, and what held or didn't. */
-import { useMemo, useRef, useState, type ReactElement } from 'react';
+import { useMemo, useRef, useState, type ReactElement, type ReactNode } from 'react';
 import { splitAnswer } from '../../../src/experiment/answer.ts';
 import type { AnswerPart } from '../../../src/experiment/describe-runs.ts';
 import { listAssignments, settingAt } from '../../../src/experiment/experiment.ts';
@@ -35,7 +35,8 @@ const choice = createStore<{ readonly name: string | null }>({ name: null });
 
 const STATUS_ICONS = { passed: 'ok', failed: 'bad', excused: 'bad', inconclusive: 'help', warning: 'warning' } as const;
 
-export function Results({ summary }: Props): ReactElement {
+/** `stored` stands in until a run has finished. */
+export function Results({ summary, stored }: Props & { readonly stored: ReactNode }): ReactElement {
   const { experiment, runs, rows } = summary;
   const room = useRef<HTMLDivElement>(null);
   const { width } = useSize(room);
@@ -45,6 +46,7 @@ export function Results({ summary }: Props): ReactElement {
   const plot = useMemo(() => layOutSpread(summary, name, { width, rowHeight }), [summary, name, width, rowHeight]);
   const { headline, details } = splitAnswer(summary, name);
   const isMeasured = listAsked(summary).length > 0;
+  const isStored = runs.length === 0 && Boolean(stored);
   const lines = useMemo(() => tabulateLines(summary), [summary]);
   return (
     <section className="experiment-card experiment-results" aria-label={TEXT.results}>
@@ -68,7 +70,8 @@ export function Results({ summary }: Props): ReactElement {
         </div>
       )}
       <div className="experiment-plot" ref={room}>
-        {width > 0 && isMeasured && (
+        {isStored && stored}
+        {width > 0 && isMeasured && !isStored && (
           <PlotView
             plot={plot}
             label={TEXT.marks}
