@@ -11,7 +11,9 @@ export type NarrationTable<N extends { readonly type: string }> = {
 };
 
 function vote(operands: VoteOperands, names: NameLookup): string {
-  return `${names.server(operands.leader)} (epoch ${operands.peerEpoch}, zxid ${names.zxid(operands.zxid)})`;
+  const candidate = names.server(operands.leader);
+  // An observer votes for nobody, with placeholders for the epoch and the zxid.
+  return operands.leader < 0 ? candidate : `${candidate} (epoch ${operands.peerEpoch}, zxid ${names.zxid(operands.zxid)})`;
 }
 
 const STARTUP_REFUSAL_TEXT: Readonly<Record<string, (operands: readonly number[], names: NameLookup) => string>> = {
