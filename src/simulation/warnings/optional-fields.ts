@@ -18,6 +18,7 @@ const OPTIONAL_FIELDS: Readonly<Record<OptionalField, true>> = {
   'acted packets': true,
   'acted sparesLinks': true,
   'client-state reply': true,
+  'epoch-acked quorum': true,
   'handler-closed limit': true,
   'left-role limit': true,
   'log-synced isSkipped': true,

@@ -156,7 +156,15 @@ export type ZabReason =
   | { readonly type: 'epoch-awaited'; readonly sid: number; readonly lastAcceptedEpoch: number; readonly have: readonly number[] }
   | { readonly type: 'epoch-accepted-by-learner'; readonly epoch: number; readonly was: number }
   | { readonly type: 'epoch-refused'; readonly epoch: number; readonly accepted: number }
-  | { readonly type: 'epoch-acked'; readonly sid: number; readonly currentEpoch: number; readonly zxid: Zxid; readonly counted: boolean }
+  | {
+      readonly type: 'epoch-acked';
+      readonly sid: number;
+      readonly currentEpoch: number;
+      readonly zxid: Zxid;
+      readonly counted: boolean;
+      /** The servers that have promised, if this ack completes their quorum. */
+      readonly quorum?: readonly number[];
+    }
   | {
       readonly type: 'follower-ahead';
       readonly sid: number;
