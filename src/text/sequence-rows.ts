@@ -22,13 +22,14 @@ const because = (reason: string | null): string => (reason === null ? '' : ` (${
 /** Puts a regular verb after its subjects. */
 const acts = (names: Names, verb: string): string => `${list(names)} ${verb}${names.length === 1 ? 's' : ''}`;
 
-export const PHASE_NAMES = {
-  election: 'Election',
-  again: 'Election, again',
-  discovery: 'Discovery',
-  sync: 'Sync',
-  'no-quorum': 'No quorum possible',
-  timeout: 'Waiting for syncLimit',
+export const PHASE_WORDS = {
+  election: ['Election', 'find a leader'],
+  again: ['Election, again', ''],
+  discovery: ['Discovery', 'agree on its epoch'],
+  sync: ['Sync', 'copy its history'],
+  after: ['Afterward', ''],
+  'no-quorum': ['No quorum possible', ''],
+  timeout: ['Waiting for syncLimit', ''],
 } as const;
 
 export const LINE_TEXT = {
@@ -37,6 +38,7 @@ export const LINE_TEXT = {
 
 export const QUORUM_TEXT = {
   votes: (voters: Names, candidate: string): RowWords => ['Quorum', `${acts(voters, 'vote')} for ${candidate}`],
+  promised: (servers: Names): RowWords => ['Quorum', `${list(servers)} promised`],
   synced: (servers: Names): RowWords => ['Quorum', `${list(servers)} synced`],
   acks: (servers: Names): RowWords => ['Quorum', list(servers)],
 } as const;
@@ -66,6 +68,7 @@ export const WAIT_TEXT = {
   ping: 'until the next ping',
   it: 'it',
   passes: 'later',
+  allDown: 'no server is running',
   soFar: (span: string): string => `${span} so far`,
   handshake: (leader: string): string => `joining ${leader}`,
   notListening: (leader: string): string => `${leader} wasn’t listening yet`,
@@ -76,6 +79,12 @@ export const WAIT_TEXT = {
   disk: (server: string): string => `${server} waits for its disk`,
   fsync: (servers: Names, reason: string | null): string => `until ${acts(servers, 'fsync')} it${because(reason)}`,
   arrival: (message: string, nodes: Names, reason: string | null): string => `until ${acts(nodes, 'get')} ${message}${because(reason)}`,
+} as const;
+
+/** At the end of a message's row. It names an end of the slowest copy if the others were faster. */
+export const DELAY_TEXT = {
+  all: timeSpanText,
+  one: (us: number, end: 'from' | 'to', node: string): string => `${timeSpanText(us)} ${end} ${node}`,
 } as const;
 
 export const BLOCKAGE_TEXT = {
@@ -110,12 +119,16 @@ export const FATE_TEXT = {
 } as const;
 
 export const FACT_TEXT = {
-  latecomers: (servers: Names, afterUs: number): RowWords => [acts(servers, 'join'), `${timeSpanText(afterUs)} later`],
+  latecomers: (servers: Names, afterUs: number): RowWords => [
+    acts(servers, 'join'),
+    afterUs > 0 ? `${timeSpanText(afterUs)} later` : 'after the quorum',
+  ],
+  counted: ([name, detail]: RowWords, count: number): RowWords => [count === 1 ? name : `${name} ×${count}`, detail],
   givesUp: (servers: Names, reason: string): RowWords => [
     `${acts(servers, 'give')} up`,
     servers.length === 1 ? reason : reason.replace(/^it /, 'each '),
   ],
-  stopsLeading: (leader: string): RowWords => ['No quorum', `${leader} no longer leads`],
+  stopsLeading: (leader: string): RowWords => ['Too few acks', `${leader} no longer leads`],
   kept: (leader: string): RowWords => ['Committed', `${leader} takes over with it`],
   dropped: (leader: string): RowWords => ['Discarded', `${leader} takes over without it`],
   noReply: (client: string): RowWords => ['No reply', `${client} is disconnected`],
@@ -157,8 +170,8 @@ export function voteWords(vote: Notification, before: Notification | undefined, 
   const isSwitch = before?.electionEpoch === vote.electionEpoch && before.leader >= 0 && voteBeats(vote, before);
   if (!isSwitch) return [name, `epoch ${vote.peerEpoch}, zxid ${zxidText(vote.zxid)}`];
   if (vote.peerEpoch !== before.peerEpoch) return [name, `newer epoch, ${vote.peerEpoch} > ${before.peerEpoch}`];
-  if (vote.zxid !== before.zxid) return [name, `newer log, ${zxidText(vote.zxid)} > ${zxidText(before.zxid)}`];
-  return [name, `same log, and ID ${vote.leader} > ${before.leader}`];
+  if (vote.zxid !== before.zxid) return [name, `newer zxid, ${zxidText(vote.zxid)} > ${zxidText(before.zxid)}`];
+  return [name, 'same zxid, so higher ID wins'];
 }
 
 interface ParcelContents {
@@ -190,7 +203,8 @@ function packetDetail(packet: Parameters<typeof packetWords>[0]): string {
     case 'LEADERINFO':
       return `my epoch is ${epochOf(packet.zxid)}`;
     case 'ACKEPOCH':
-      return packet.zxid <= 0 ? 'my log is empty' : `my log ends at ${zxidText(packet.zxid)}`;
+      // A learner that had accepted this epoch before sends -1, and doesn't count toward the quorum.
+      return `${packet.currentEpoch === -1 ? 'I had accepted it already' : 'I promise to ignore older epochs'}. I’m at zxid ${zxidText(Math.max(0, packet.zxid))}`;
     case 'NEWLEADER':
       return `epoch ${epochOf(packet.zxid)}`;
     case 'UPTODATE':

@@ -1,5 +1,5 @@
-/** A sequence chart's title, and the sentence below it. */
-import { pluralize } from '../base/english.ts';
+/** A sequence chart's title, and the sentence below it. A title states an outcome only once the chart has it, and otherwise the attempt. */
+import { joinWithAnd, pluralize } from '../base/english.ts';
 import { zxidText } from '../base/zxid.ts';
 import type { Txn } from '../zookeeper/zab/txn.ts';
 import { timeoutText, timeSpanText } from './time.ts';
@@ -23,8 +23,19 @@ interface WriteFacts {
   readonly acks: number;
   readonly voters: number;
   readonly watchers: readonly string[];
+  /** The servers that logged its proposal. */
+  readonly loggers: readonly string[];
   readonly quorumUs: number;
   readonly replyUs: number | null;
+}
+
+interface RejoinFacts {
+  readonly learner: string;
+  readonly leader: string | null;
+  readonly reason: string | undefined;
+  /** Null unless it got to serve. */
+  readonly tookUs: number | null;
+  readonly isOver: boolean;
 }
 
 interface RequestFacts {
@@ -34,6 +45,8 @@ interface RequestFacts {
   readonly isLocal: boolean;
   readonly replyUs: number | null;
 }
+
+const LOGGERS_MAX = 5;
 
 /** By verb. */
 export const LEADER_FAULTS: Readonly<Record<string, string>> = {
@@ -64,12 +77,13 @@ export const JOIN_TITLES = {
     if (old === null) return { title: `${winner} becomes the leader`, summary };
     return { title: old === winner ? `${winner} becomes the leader again` : `${winner} takes over from ${old}`, summary };
   },
-  serves: (tookUs: number): string => `takes ${timeSpanText(tookUs)} to join`,
-  notServing: (isOver: boolean): string => (isOver ? 'doesn’t get to serve this time' : 'isn’t serving yet'),
-  rejoin(learner: string, leader: string | null, reason: string | undefined, outcome: string): Heading {
+  rejoin({ learner, leader, reason, tookUs, isOver }: RejoinFacts): Heading {
     const why = reason === undefined ? undefined : SYNC_REASONS[reason];
+    const notServing = isOver ? 'doesn’t get to serve this time' : 'isn’t serving yet';
+    const outcome = tookUs === null ? notServing : `takes ${timeSpanText(tookUs)} to join`;
+    const joining = tookUs === null ? `${learner} tries to join ${leader}` : `${leader} synchronizes ${learner}`;
     return {
-      title: leader === null ? `${learner} looks for the leader` : `${leader} synchronizes ${learner}`,
+      title: leader === null ? `${learner} looks for the leader` : joining,
       summary: why === undefined ? `${learner} ${outcome}.` : `${learner} ${why}. It ${outcome}.`,
     };
   },
@@ -97,14 +111,17 @@ function requestHeading({ client, server, what, isLocal, replyUs }: RequestFacts
   return { title: replyUs === null ? `${client} sends a ${what} to ${server}` : `${server} answers ${client}’s ${what}`, summary };
 }
 
-function writeHeading({ client, leader, txn, fate, acks, voters, watchers, quorumUs, replyUs }: WriteFacts): Heading {
+function writeHeading({ client, leader, txn, fate, acks, voters, watchers, loggers, quorumUs, replyUs }: WriteFacts): Heading {
   const write = `${client === null ? 'write' : `${client}’s write`} ${zxidText(txn.zxid)}`;
   const subject = client === null ? `Write ${zxidText(txn.zxid)}` : write;
 
   if (fate === 'open') return { title: `${subject} is waiting`, summary: `It has acks from ${acks} of ${pluralize(voters, 'voter')}.` };
-  if (fate === 'orphaned') return { title: `${subject} has lost its leader`, summary: `${leader} stopped leading before it had a quorum.` };
-  if (fate === 'kept') return { title: `${subject} survives`, summary: 'It had no quorum, but the next leader had logged it.' };
-  if (fate === 'dropped') return { title: `${subject} is discarded`, summary: 'It had no quorum, and the next leader didn’t have it.' };
+
+  const who = loggers.length > LOGGERS_MAX ? pluralize(loggers.length, 'server') : joinWithAnd(loggers) || 'No server';
+  const unacked = `${leader} never got a quorum’s acks. ${who} had logged it`;
+  if (fate === 'orphaned') return { title: `${subject} has lost its leader`, summary: `${unacked}.` };
+  if (fate === 'kept') return { title: `${subject} survives`, summary: `${unacked}, and the next leader has it.` };
+  if (fate === 'dropped') return { title: `${subject} is discarded`, summary: `${unacked}, but the next leader doesn’t have it.` };
 
   const summary = `Quorum after ${timeSpanText(quorumUs)}${replyUs === null ? '' : `, reply after ${timeSpanText(replyUs)}`}.`;
   if (watchers.length > 0)

@@ -1,4 +1,4 @@
-// The Messages and Metrics tabs.
+// The sequence chart in Story and Inspect, and the Timeline's Whole run and Metrics.
 
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
@@ -29,13 +29,18 @@ suite('browser', findChromium(), (chromium) => {
 
   test('the sequence chart steps through a write by key, click, or button', INTERACTS, async () => {
     const page = await openAt(460, 'failures/leader-crash');
-    await openPanel(page, 'Messages');
     const chart = page.locator('.sequence');
     const isAt = (name: RegExp): Promise<void> => chart.getByRole('treeitem', { name, selected: true }).waitFor();
-    await chart.getByRole('heading', { name: 's3 commits alice’s write 1.2' }).waitFor();
     await isAt(/Quorum s1 and s3/);
     await chart.getByRole('tree').press('ArrowUp');
     await isAt(/ACK/);
+    await chart.getByRole('tree').press('Home');
+    await isAt(/create/);
+    expect(await page.locator(':focus').getAttribute('role')).toBe('tree');
+
+    await page.locator('.log-zxid', { hasText: '1.2' }).first().click();
+    await openPanel(page, 'Inspect');
+    await chart.getByRole('heading', { name: 's3 commits alice’s write 1.2' }).waitFor();
     await page.getByRole('button', { name: 'Previous exchange' }).click();
     await chart.getByRole('heading', { name: 's3 opens alice’s session' }).waitFor();
     await chart.getByRole('treeitem', { name: /PROPOSAL 1\.1/ }).click();
@@ -44,18 +49,23 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   inFullRun(() => {
-    test("the card and Story's phases open a takeover, which fits a laptop, and Share saves it whole", async () => {
+    test('the card opens a takeover in Story, which fits a laptop beside Logs and Znodes, and Share saves it whole', async () => {
       const page = await openAt(800, 'basics/live-ensemble', { viewport: { width: 1366, height: 650 } });
       await runCommand(page, 'kill: leader', /kill: leader/);
       await runCommand(page, '12s', /12/);
       await page.getByRole('button', { name: /The servers elected/ }).click();
-      await page.getByRole('heading', { name: 's1 takes over from s3' }).waitFor();
+      await page.getByRole('button', { name: /s1 takes over from s3/ }).waitFor();
       await page.getByRole('treeitem', { name: /LEADERINFO/ }).click();
-      await openPanel(page, 'Logs');
-      await page.getByRole('button', { name: 'Discovery', exact: true }).click();
       await page.getByRole('treeitem', { name: /LEADERINFO/, selected: true }).waitFor();
       expect(await page.locator('.sequence-rows').evaluate((list) => list.scrollHeight - list.clientHeight)).toBe(0);
-      expect(await accessibilityViolations(page, '.sequence, .election-phases')).toEqual([]);
+      expect(await accessibilityViolations(page, '.story')).toEqual([]);
+      expect(await page.locator('.sequence-save').allTextContents()).toEqual(['A', 'A', 'C', 'C']);
+      expect(await page.locator('[data-pane=logs], [data-pane=znodes]').filter({ visible: true }).count()).toBe(2);
+
+      // In a lower window, the election folds, but the saved picture has it.
+      await page.setViewportSize({ width: 1366, height: 540 });
+      await page.getByRole('treeitem', { name: /ACKEPOCH/ }).click();
+      await page.getByRole('treeitem', { name: /Election › s1 and s2 vote for s1/ }).waitFor();
 
       await page.locator('.sequence h3').evaluate((title) => title.append('\u0001'));
       await page.getByRole('button', { name: 'Share', exact: true }).click();
@@ -68,11 +78,11 @@ suite('browser', findChromium(), (chromium) => {
         (text) => new DOMParser().parseFromString(text, 'image/svg+xml').querySelector('[data-saving]')?.textContent,
         svg,
       );
-      expect(saved).toMatch(/from s3\uFFFD.*UPTODATE/);
+      expect(saved).toMatch(/from s3\uFFFD.*in case a better vote comes.*UPTODATE/);
       expect(problems).toEqual([]);
     });
 
-    test("a write's arrows are labeled at the default height, and a long wait is marked", async () => {
+    test("a write's arrows are labeled at the default height, and a long delay is on its row", async () => {
       const page = await openAt(5);
       await dropText(page, SLOW_LINKS);
       await page.getByRole('button', { name: 'Pause', exact: true }).click();
@@ -81,10 +91,10 @@ suite('browser', findChromium(), (chromium) => {
         .poll(async () => Number(await page.getByRole('slider', { name: 'Event', exact: true }).getAttribute('max')))
         .toBeGreaterThan(300);
       await page.getByRole('slider', { name: 'Event', exact: true }).press('End');
-      await openPanel(page, 'Messages');
+      await openPanel(page, 'Inspect');
       await page
-        .getByRole('treeitem', { name: /^3 s until .* \(slow link\)/ })
-        .first()
+        .locator('.inspector')
+        .getByRole('treeitem', { name: /^PROPOSAL .* 3 s$/ })
         .waitFor();
       expect(await page.locator('.sequence-words b').allTextContents()).toEqual(expect.arrayContaining(['PROPOSAL', 'ACK', 'COMMIT']));
     });
@@ -92,8 +102,8 @@ suite('browser', findChromium(), (chromium) => {
 
   test('the space-time diagram supports hovering, clicking, and keyboard navigation along lines and messages', INTERACTS, async () => {
     const page = await openAt(460, 'failures/leader-crash');
-    await openPanel(page, 'Messages');
-    await page.locator('.sequence').getByRole('button', { name: 'Whole run' }).click();
+    await showLanes(page);
+    await openPanel(page, 'Whole run');
     const diagram = page.getByRole('slider', { name: 'Space-time diagram' });
     await described(page, /receives ACK 1\.2 from s1/);
     await diagram.press('Enter');
@@ -122,16 +132,12 @@ suite('browser', findChromium(), (chromium) => {
       expect(problems).toEqual([]);
     });
 
-    test('Messages and Metrics fit the pane, highlight the selection, and are accessible', async () => {
+    test('Whole run and Metrics fit the pane, highlight the selection, and are accessible', async () => {
       const page = await openAt(900, 'failures/leader-crash', { viewport: { width: 1440, height: 900 } });
-      await openPanel(page, 'Messages');
-      await page.keyboard.press('2');
-      await page.locator('.sequence-names [aria-current=true]', { hasText: 's2' }).waitFor();
-      expect(await page.locator('.sequence-rows').evaluate((room) => room.scrollHeight - room.clientHeight)).toBe(0);
-      expect(await accessibilityViolations(page, '[data-pane=messages]')).toEqual([]);
-      await page.locator('.sequence').getByRole('button', { name: 'Whole run' }).click();
-      await page.locator('.line-names').getByRole('button', { name: 'alice' }).click();
       await showLanes(page);
+      await openPanel(page, 'Whole run');
+      await page.locator('.line-names').getByRole('button', { name: 'alice' }).click();
+      expect(await accessibilityViolations(page, '[data-pane=whole-run]')).toEqual([]);
       await openPanel(page, 'Metrics');
       await page.getByRole('radio', { name: 'Servers' }).click();
       await page.locator('.metrics-lanes li[aria-current=true]', { hasText: 'alice' }).waitFor();

@@ -76,7 +76,7 @@ suite('browser', findChromium(), (chromium) => {
       expect(texts.filter((text) => /^(alice|s1|\/\w+)$/.test(text))).toEqual([]);
 
       await showEvents(page);
-      for (const name of ['Logs', 'Znodes', 'Messages']) await openPanel(page, name);
+      for (const name of ['Logs', 'Znodes', 'Inspect']) await openPanel(page, name);
       await showElection(page);
       await showLanes(page);
 

@@ -254,8 +254,8 @@ async function showAllPanes(page: Page): Promise<void> {
 }
 
 async function showAllMessages(page: Page): Promise<void> {
-  await openPanel(page, 'Messages');
-  await page.getByRole('button', { name: SPACE_TIME_TEXT.wholeRun, exact: true }).click();
+  await showLanes(page);
+  await openPanel(page, 'Whole run');
   await page.locator('.space-time-box canvas').first().waitFor();
 }
 

@@ -135,8 +135,7 @@ suite('browser', findChromium(), (chromium) => {
       await button(page, 'Kill the leader').click();
       await server(page, 's3', 'Down').waitFor();
       await runCommand(page, '60s');
-      await button(page, 'Why?').click();
-      await storyRows(page).getByText('first answer').waitFor();
+      await button(page, 'Try another tickTime').waitFor();
       const hidden = await page.locator('.result-actions button').evaluateAll((all) =>
         all.flatMap((each) => {
           const { x, bottom, width } = each.getBoundingClientRect();
@@ -144,6 +143,11 @@ suite('browser', findChromium(), (chromium) => {
         }),
       );
       expect(hidden).toEqual([]);
+      await button(page, 'Why?').click();
+      await storyRows(page).getByText('first answer').waitFor();
+      await storyRows(page)
+        .getByRole('treeitem', { name: /LEADERINFO/ })
+        .waitFor();
       const [file] = await Promise.all([page.waitForEvent('download'), chooseCardAction(page, 'Save as a test')]);
       expect(file.suggestedFilename()).toBe('live-ensemble-test.yaml');
       await chooseCardAction(page, 'Hunt from here');

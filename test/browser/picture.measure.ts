@@ -109,7 +109,7 @@ suite('browser', findChromium(), (chromium) => {
     await playUntil(shows(region(page, 'Result')));
     await page.getByRole('button', { name: 'Heal the partition' }).dispatchEvent('click', { detail: 1 });
     await playUntil(shows(region(page, 'Result').getByText('discarded')));
-    await playUntil(async () => !(await shows(page.locator('.result-body').getByText(/^Measured from .* to /))()));
+    await playUntil(async () => !(await shows(page.locator('.result-card[data-running]'))()));
     await page.screenshot({ path: 'docs/images/workbench-healed.png', animations: 'disabled' });
   });
 

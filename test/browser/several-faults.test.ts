@@ -76,8 +76,7 @@ suite('browser', findChromium(), (chromium) => {
     test('spare clients are listed once they start', async () => {
       const page = await openLive();
       await openPanel(page, 'Inspect');
-      await openPanel(page, 'Messages');
-      await page.locator('.sequence').getByRole('button', { name: 'Whole run' }).click();
+      await page.keyboard.press('w');
       const count = (name: string): Promise<number> => page.locator('.line-names, .inspect-chooser').getByRole('button', { name }).count();
       await expect.poll(() => count('bob')).toBe(2);
       expect(await count('carol')).toBe(0);

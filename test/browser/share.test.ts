@@ -427,31 +427,25 @@ suite('browser', findChromium(), (chromium) => {
       await elsewhere.setContent(String(await saved('SVG')));
       await elsewhere.getByText('Leader', { exact: true }).waitFor();
       // In a window the size of the exported image, every element has the same position and font as in the page.
-      for (const [tab, part] of [
-        ['Logs', '[role=gridcell]'],
-        ['Messages', '.sequence-row'],
-      ] as const) {
-        await page.keyboard.press('Escape');
-        await openPanel(page, tab);
-        const panel = region(page, 'Logs');
-        await panel.locator(part).first().waitFor();
-        const { x, y, width, height } = (await panel.boundingBox())!;
-        await page.getByRole('button', { name: 'Share', exact: true }).click();
-        await page.getByRole('combobox', { name: EXPORT_TEXT.pane }).selectOption('Logs');
-        await elsewhere.setViewportSize({ width: Math.ceil(width), height: Math.ceil(height) });
-        await elsewhere.setContent(`<!doctype html><style>body { margin: 0 }</style>${String(await saved('SVG'))}`);
-        await elsewhere.evaluate(async () => void (document.body.offsetWidth, await document.fonts.ready));
-        const partsOf = (root: Page): Promise<readonly (readonly [string, number, number])[]> =>
-          root.locator('.pane-logs :is(button, canvas, img, td, li)').evaluateAll((parts) =>
-            parts.map((part) => {
-              const { left, top } = part.getBoundingClientRect();
-              return [getComputedStyle(part).fontFamily, left, top] as const;
-            }),
-          );
-        const near = (place: number): unknown => expect.closeTo(place, 0);
-        const shown = (await partsOf(page)).map(([font, left, top]) => [font, near(left - x), near(top - y)]);
-        expect(await partsOf(elsewhere)).toEqual(shown);
-      }
+      await page.keyboard.press('Escape');
+      const panel = region(page, 'Logs');
+      await panel.locator('[role=gridcell]').first().waitFor();
+      const { x, y, width, height } = (await panel.boundingBox())!;
+      await page.getByRole('button', { name: 'Share', exact: true }).click();
+      await page.getByRole('combobox', { name: EXPORT_TEXT.pane }).selectOption('Logs');
+      await elsewhere.setViewportSize({ width: Math.ceil(width), height: Math.ceil(height) });
+      await elsewhere.setContent(`<!doctype html><style>body { margin: 0 }</style>${String(await saved('SVG'))}`);
+      await elsewhere.evaluate(async () => void (document.body.offsetWidth, await document.fonts.ready));
+      const partsOf = (root: Page): Promise<readonly (readonly [string, number, number])[]> =>
+        root.locator('.pane-logs :is(button, canvas, img, td, li)').evaluateAll((parts) =>
+          parts.map((part) => {
+            const { left, top } = part.getBoundingClientRect();
+            return [getComputedStyle(part).fontFamily, left, top] as const;
+          }),
+        );
+      const near = (place: number): unknown => expect.closeTo(place, 0);
+      const shown = (await partsOf(page)).map(([font, left, top]) => [font, near(left - x), near(top - y)]);
+      expect(await partsOf(elsewhere)).toEqual(shown);
       expect(problems).toEqual([]);
     });
   });

@@ -8,7 +8,7 @@ import { findChromium } from './chromium.ts';
 import { PLAYS, SCANS } from './long-reasons.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { chooseAction } from './ensemble.ts';
-import { dropText, eventOf, saveScreenshot, node, play, workbench } from './workbench.ts';
+import { dropText, eventOf, saveScreenshot, node, openPanel, play, showElection, workbench } from './workbench.ts';
 
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name });
 const messagesOf = (page: Page): Locator => page.getByRole('group', { name: 'Messages in flight' }).getByRole('button');
@@ -127,17 +127,18 @@ suite('browser', findChromium(), (chromium) => {
     });
   });
 
-  test('an election’s row names the field that decided, and agrees with the stage', SCANS, async () => {
+  test('Inspect names the field that decided, and agrees with the stage', SCANS, async () => {
     const page = await openAt(200, 'basics/election-of-five');
-    await button(page, 'Next vote change').click();
+    await page.keyboard.press('n');
     await expect.poll(() => eventOf(page)).toBeGreaterThan(200);
+    await showElection(page);
     const title = await page.getByRole('heading', { name: /switches its vote/ }).textContent();
     const [, voter, candidate] = /^(s\d) .* (s\d)$/.exec(title!)!;
     await node(page, new RegExp(`^${voter} Looking, .*votes for ${candidate}`)).waitFor();
     await page.getByRole('rowheader', { name: 'Server ID decides' }).waitFor();
-    await page.getByText('All votes and comparisons').click();
     await page.getByRole('table', { name: 'Votes each server has seen' }).waitFor();
     expect(await accessibilityViolations(page, '.election')).toEqual([]);
+    await openPanel(page, 'Story');
     await button(page, 'Skip to the result').click();
     await node(page, /^s5 Leader/).waitFor();
     expect(problems).toEqual([]);

@@ -70,7 +70,7 @@ suite('browser', findChromium(), (chromium) => {
       expect(problems).toEqual([]);
     });
 
-    test('the step’s znode scrolls into view, and Messages takes the whole column', async () => {
+    test('the step’s znode scrolls into view, beside the request’s chart', async () => {
       const page = await openAt(900, 'basics/live-ensemble', LAPTOP);
       await page.getByRole('combobox', { name: 'Sender of the command' }).selectOption('bob');
       const prompt = page.getByRole('textbox', { name: /bob/ });
@@ -78,10 +78,11 @@ suite('browser', findChromium(), (chromium) => {
       await prompt.press('Enter');
       await prompt.fill('create /owner me');
       await prompt.press('Enter');
-      await marked(page).getByText('created /owner').waitFor();
+      await marked(page).getByText('created /owner').first().waitFor();
       await expect.poll(() => isInView(page.locator('.znode[data-related] b', { hasText: 'owner' }))).toBe(true);
-      await page.getByRole('tab', { name: 'Messages' }).click();
-      await expect.poll(async () => (await page.locator('.sequence-rows').boundingBox())?.height).toBeGreaterThan(250);
+      await storyRows(page)
+        .getByRole('treeitem', { name: /REPLY created \/owner/ })
+        .waitFor();
       expect(problems).toEqual([]);
     });
   });

@@ -39,8 +39,9 @@ const EMBEDDED_SUBJECTS = [
   ['invariants', '.invariants'],
   ['console', '.zk-lines'],
   ['protocol', '.protocol-rules'],
-  ['election', '.election-phases'],
+  ['election', '.election-title'],
   ['timeline', '.lanes-name'],
+  ['messages', '.sequence-row'],
 ] as const;
 
 suite('browser', findChromium(), (chromium) => {

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { describeEndState } from '../../src/view/end-state-text.ts';
-import { headlineText, listRemarks, waitRows } from '../../web/text/fault-result.ts';
+import { headlineText, listRemarks, lossesText } from '../../web/text/fault-result.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { click, openAtFault, playTo } from './menu-faults.ts';
 import { resultCauses } from './why.ts';
@@ -112,5 +112,5 @@ test('without traffic, a card says how long there was no quorum', () => {
   const session = openAtFault('basics/one-write');
   const card = cardOf(play([DOWN, 31, { alice: 'set /flag blue' }, 0.01, { calm: 'all' }, 20], session));
   expect(headlineText(card, null)).toMatch(/No quorum was possible for 31 s\./);
-  expect(waitRows(card)).toEqual([]);
+  expect(lossesText(card)).not.toContain('waited');
 });

@@ -3,13 +3,14 @@
 import { expect, test } from 'vitest';
 import { findDecisiveEvent } from '../../src/explain/divergence/decisive-difference.ts';
 import { runAgain } from '../../web/worker/counterpart.ts';
-import { performClick } from '../../web/worker/perform-action.ts';
+import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { branchInfo, clicksOf, describeLine, chooseBranch, deleteBranch, renameBranch } from '../../web/worker/branches.ts';
 import { compareWith } from '../../web/worker/compare.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { restoreSession } from '../../web/worker/restore-branches.ts';
+import { impactText } from '../../web/text/fault-result.ts';
 import { sampleOf } from '../support/sample.ts';
 import { NOTHING, scenarioText, sessionAt } from './moment.ts';
 import { playFaults, randomFaults } from './random-faults.ts';
@@ -34,6 +35,19 @@ test("two branches are identical until the user's action, which is their first d
   );
   chooseBranch(session, 0);
   expect(compareWith(session, { branch: 1, since: null })!.first!.event).toBe(451);
+});
+
+test('a comparison says which run passes its script, and its result covers the whole time', () => {
+  const script = '[{ until: all serving }, { alice: create /a 1 }, { wait: 3s }, { alice: set /a 2 }, { wait: 2s }]';
+  const text = `name: Two\nclients: [{ name: alice, servers: s3 }]\nscript: ${script}\nexpect: [s1 serving]`;
+  const session = playTo(openSession({ text, file: 'two.yaml', event: 0 }), 7);
+  moveTo(session, { jumpTo: 2e6 });
+  performClick(session, 'kill: s1', 2e6);
+  const { scripts, costs } = compareWith(session, { branch: 0, since: null })!;
+
+  expect(scripts).toEqual({ mine: { isOk: false, failed: 's1 serving' }, theirs: { isOk: true, failed: null } });
+  expect(costs!.mine.cards.map((card) => impactText(card).join(''))).toEqual(['Writes weren’t interrupted.']);
+  expect(costs!.theirs).toMatchObject({ cards: [], hasFault: false });
 });
 
 test("comparing runs a copy of a shorter branch up to the cursor's time", () => {
@@ -237,7 +251,8 @@ test('branches with a fault each are compared as they are, by the figures of the
 
   const { headline, laterActions, myStage, costs, followed } = compareWith(session, { branch: 0, since: null })!;
   expect([headline!.question, laterActions, myStage]).toEqual(['“isolate s3” versus “kill s3”', 'kept', null]);
-  expect([costs!.mine.cards, costs!.theirs.cards]).toEqual([[isolated], [killed]]);
+  const figures = [isolated!, killed!].map(({ impact, downtime, parts }) => [{ impact, downtime, parts }]);
+  expect([costs!.mine.cards, costs!.theirs.cards]).toMatchObject(figures);
   const { failed, unknown } = frameAt(session, NOTHING).live.score;
   expect(costs!.mine).toMatchObject({ writes: { failed, unknown }, leader: isolated!.end.leader });
   expect(followed.find(({ subject }) => subject === 'alice')!.mine).toMatch(

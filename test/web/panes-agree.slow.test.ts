@@ -11,11 +11,11 @@ import { activeBranch, extendBranch, type Session } from '../../web/worker/sessi
 import { everyNth, repeats, sampleOf } from '../support/sample.ts';
 import { longBecause } from '../support/long-test.ts';
 import { ALL, NOTHING, sessionAt } from './moment.ts';
-import { liveMoments } from './live-run.ts';
+import { liveMoments, openLive, playTo } from './live-run.ts';
 import { parseZxid } from '../../src/base/zxid.ts';
 import { recordFill } from '../../src/view/logs/record-fill.ts';
 import { listZxidsOnAll, selectCardRecords } from '../../web/panes/ensemble/scene/records.ts';
-import { compareCharts, compareStepCharts } from './chart-oracles.ts';
+import { compareCharts, compareHeadings, compareStepCharts } from './chart-oracles.ts';
 import { describePlan, MENU_FAULTS, planFaults, playPlan } from './generated-faults.ts';
 import { compareOutages, compareProcesses, compareSessionEnds, makeDeadlineCheck } from './world-oracles.ts';
 
@@ -103,7 +103,7 @@ test(
 );
 
 test(
-  'the card, Messages, Metrics, lessons, and countdowns agree with the world under the faults in the menus',
+  'the card, Whole run, Metrics, lessons, and countdowns agree with the world under the faults in the menus',
   longBecause('it plays a run for each kind of fault'),
   () => {
     const found: string[] = [];
@@ -123,7 +123,7 @@ test(
   },
 );
 
-test("every row of Messages happened, in that order, and a takeover's phases add up to the card's election", () => {
+test("every heading, row, and save of a chart happened, in that order, and a takeover's phases add up to the card's election", () => {
   const seeds = Array.from({ length: repeats(150, 3) }, (_, i) => 1 + i * repeats(1, 21));
   const found = seeds.map(planFaults).flatMap((plan) => {
     const session = [...playPlan(plan, 500)].at(-1)!;
@@ -132,7 +132,11 @@ test("every row of Messages happened, in that order, and a takeover's phases add
   expect(found).toEqual([]);
 });
 
-test("Messages has the message that each of a script's steps sends", () => {
+test('no heading says that an isolated leader expired a session', () => {
+  expect([...compareHeadings(playTo(playTo(openLive(), 5, { isolate: 'leader' }), 17))]).toEqual([]);
+});
+
+test("a chart has the message that each of a script's steps sends", () => {
   const found = scenarios
     .filter((_, i) => i % repeats(2, 48) === 0)
     .flatMap((id) => {

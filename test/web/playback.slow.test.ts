@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { currentCaption } from '../../web/run/playback/caption.ts';
 import { CAPTION_MIN_MS, isSlowReplay, makePacer, nextClockMove, offerCaption, passUserAction } from '../../web/run/playback/pacer.ts';
 import { INITIAL_STATE, type State } from '../../web/store/state.ts';
-import { headlineText, waitRows, partLabel } from '../../web/text/fault-result.ts';
+import { headlineText, lossesText, partLabel } from '../../web/text/fault-result.ts';
 import { addClientLines, trafficLines } from '../../web/panes/ensemble/traffic.ts';
 import { resizeEnsemble } from '../../src/scenario/resize.ts';
 import { clicksOf } from '../../web/worker/branches.ts';
@@ -86,7 +86,7 @@ test('isolating the leader tells the whole sequence, and ends with a card', () =
     'The servers elected s2 and synchronized',
     'The first client reconnected',
   ]);
-  expect(waitRows(result).at(-1)?.[0]).toBe('Longest outage for one client (bob)');
+  expect(lossesText(result)).toMatch(/^\d+ writes failed, and \d+ got no answer.*\. bob lost its session\.$/);
   expect(resultCauses(session, result.event).map(({ subject, text }) => `${subject} ${text}`.trim())).toMatchInlineSnapshot(`
     [
       "s3 is isolated from the rest",
@@ -123,7 +123,7 @@ test('the card and the timeline give the same length of the outage', () => {
     wait(session, 20);
   }
   const { live, timeline } = frameAt(session, { ...NOTHING, timeline: { view: 'whole', cells: 300 } });
-  expect(live.results).toMatchObject(timeline!.stalls.map(({ from, to }) => ({ impact: { kind: 'stopped', durationUs: to - from } })));
+  expect(live.results).toMatchObject(timeline!.stalls.map(({ from, to }) => ({ downtime: { from, to } })));
   expect(live.results).toHaveLength(1);
 });
 

@@ -1,7 +1,9 @@
-// What Messages draws for each kind of exchange, which exchange it picks, and the strip of a script.
+// What a sequence chart draws for each kind of exchange, which exchange it picks, and the strip of a script.
 
 import { expect, test } from 'vitest';
 import { notesOf } from '../../src/actions/note.ts';
+import { findChartedStep } from '../../src/view/live/story-rows.ts';
+import { listFinishedPhases } from '../../src/view/sequence/folded-phases.ts';
 import type { StepFacts } from '../../src/view/live/steps.ts';
 import type { SequenceChart } from '../../src/view/sequence/view-model.ts';
 import { cursorPlace } from '../../src/view/timeline/step-axis.ts';
@@ -11,7 +13,7 @@ import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { chartAtCursor } from '../../web/worker/sequence-chart.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { expectTexts } from '../support/messages.ts';
-import { chartAt, replayRun } from './chart-oracles.ts';
+import { chartAt, compareCharts, replayRun } from './chart-oracles.ts';
 import { openLive, playTo } from './live-run.ts';
 import { ALL, sessionAt } from './moment.ts';
 
@@ -32,14 +34,20 @@ function lastWrite(session: Session): SequenceChart {
 }
 
 function print({ title, summary, lines, rows }: SequenceChart): string[] {
-  const printed = rows.map(({ name, detail, trouble, fold, arrows }) => {
+  const printed = rows.map(({ name, detail, trouble, took, fold, arrows, saves }) => {
     const routes = arrows.map(({ from, to, state }) => `${lines[from]!.name}→${lines[to]!.name}${state === 'received' ? '' : ` ${state}`}`);
-    return [`${name}: ${detail}`, trouble, fold === 'folded' ? 'folded' : routes.join(', ')].filter((part) => part !== '').join(' | ');
+    const saved = saves.map(({ line, kind, value }) => `${lines[line]!.name} saves ${kind} ${value}`);
+    return [`${name}: ${detail}`.trim(), trouble, took, fold === 'folded' ? 'folded' : routes.join(', '), ...saved]
+      .filter((part) => part !== '')
+      .join(' | ');
   });
   return [`${title}. ${summary}`, ...printed];
 }
 
 test('each kind of exchange has its rows', async () => {
+  const unacked = script(
+    '{ hold: { type: ACK, from: s1 } }, { hold: { type: ACK, from: s2 } }, { alice: set /a 1, async: true }, { wait: 50ms }, { kill: s3 }',
+  );
   const charts = {
     takeover: atLast(playTo(killLeader(openLive()), 7), 'winner'),
     'five servers, whose first winner dies': atLast(playTo(playTo(killLeader(openLive(5)), 5.1, { kill: 's4' }), 8), 'winner'),
@@ -57,6 +65,14 @@ test('each kind of exchange has its rows', async () => {
     ),
     'behind a partition': lastWrite(script('{ partition: [[s1, s2, bob], [s3, alice]] }, { alice: set /a 1 }')),
     'a lost proposal': lastWrite(script('{ drop: { type: PROPOSAL, to: s2 } }, { alice: set /a 1 }')),
+    'ZOOKEEPER-4643': atLast(played('bugs/zookeeper-4643'), 'winner'),
+    'a write that all had logged': chartAtCursor(unacked, {
+      zxid: logOf(unacked).commits.proposals.findLast(({ txn }) => txn.body.type === 'setData')!.txn.zxid,
+    }).chart!,
+    'all servers down': chartAtCursor(
+      script('{ kill: s3 }, { until: s2 noted sync-plan }, { kill: [s1, s2] }, { wait: 1s }, { start: s1 }, { wait: 50ms }, { kill: s1 }'),
+      {},
+    ).chart!,
   };
   await expectTexts('view/sequence-charts.txt', Object.fromEntries(Object.entries(charts).map(([name, chart]) => [name, print(chart)])));
 });
@@ -86,6 +102,36 @@ test.for([
   for (const { event, durationUs } of later) expect(events[event - 1]!.at - durationUs).toBeGreaterThanOrEqual(repaired.at);
 });
 
+test('on a slow network, a write has the same rows as on a fast one, and a takeover is still true', () => {
+  const lines = '{ alice: set /a 1 }, { wait: 200ms }';
+  const [fast, slow] = ['200us', '40ms'].map((latency) => lastWrite(script(lines, `network: { latency: ${latency} }`)).rows);
+  expect(slow!.map(({ name }) => name).toSorted()).toEqual(fast!.map(({ name }) => name).toSorted());
+  expect(new Set(slow!.flatMap(({ arrows }) => arrows.map(({ state }) => state)))).toEqual(new Set(['received']));
+  expect([...compareCharts(script(`${lines}, { kill: s3 }`, 'network: { latency: 40ms }'))]).toEqual([]);
+});
+
+test("Story keeps a takeover's chart open through its repairs and its clients' steps", () => {
+  const session = played('basics/best-log-wins');
+  const { steps } = logOf(session).live;
+  const { sequence, event: end } = steps.findLast(({ facts }) => facts.kind === 'established')!;
+  const won = steps.findLast(({ facts }) => facts.kind === 'winner')!.event;
+  const during = steps.filter(({ event }) => event >= won && event <= end);
+  expect(during.map((step) => step.sequence.topic)).toContain('sync');
+
+  for (const { event } of during) {
+    chartAt(session, event);
+    const { rows, current, phase } = frameAt(session, ALL).live.progress;
+    expect(findChartedStep(rows, current, phase)?.sequence.first).toBe(sequence.first);
+  }
+});
+
+test('only the phases before the current one can fold', () => {
+  const session = playTo(killLeader(openLive()), 7);
+  const gists = (kind: StepFacts['kind']): string[] => listFinishedPhases(atLast(session, kind).rows).map(({ gist }) => gist);
+  expect(gists('vote')).toEqual([]);
+  expect(gists('established')).toEqual(['s1 and s2 vote for s2', 's1 and s2 promised']);
+});
+
 test('a paused server is marked', () => {
   const { lines } = lastWrite(script('{ pause: s1 }, { alice: set /a 1 }'));
   expect(lines.filter(({ role }) => role === 'paused')).toMatchObject([{ name: 's1' }]);
@@ -98,6 +144,11 @@ test('a large ensemble shares lines and rows', () => {
     expect(lines.filter(({ role }) => role !== 'client').flatMap(({ nodes }) => nodes)).toHaveLength(13);
     expect(rows.length).toBeLessThan(30);
   }
+
+  const names = atLast(session, 'winner').rows.flatMap(({ name }) => (/^[A-Z]{3}/.test(name) ? name : []));
+  expect(names.map((name) => name.replace(/ ×\d+$/, ' ×'))).toEqual(
+    ['FOLLOWERINFO', 'LEADERINFO', 'ACKEPOCH', 'DIFF', 'NEWLEADER', 'ACK', 'UPTODATE'].map((name) => `${name} ×`),
+  );
 });
 
 test('a DIFF unfolds into its packets', () => {

@@ -12,15 +12,17 @@ import { sessionDetails } from '../../src/view/inspector/client-details.ts';
 import { formatTimeUntil } from '../../src/view/inspector/thread-rows.ts';
 import { lessonViewModel } from '../../src/view/lesson/view-model.ts';
 import { buildActivityLanes } from '../../src/view/record/lanes.ts';
-import { headlineText, sessionRows, waitRows } from '../../web/text/fault-result.ts';
+import { headlineText, impactText, listRemarks, lossesText, measuredText } from '../../web/text/fault-result.ts';
 import { lostSessionText } from '../../web/text/metrics.ts';
+import { formatOutage } from '../../web/text/metrics.ts';
+import { requestMetrics } from '../../web/worker/live/request-metrics.ts';
 import { stallLabels } from '../../web/text/timeline.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { chartAt, electionUs } from './chart-oracles.ts';
 import { openLive, playTo } from './live-run.ts';
-import { NOTHING, sessionAt } from './moment.ts';
+import { ALL, NOTHING, sessionAt } from './moment.ts';
 
 const scenario = (lines: string, ensemble = 'servers: 3'): string =>
   `name: Facts\nensemble: { ${ensemble} }\nclients: [{ name: alice, servers: [s1] }]\nscript: [{ until: all serving }, ${lines}, { wait: 40s }]`;
@@ -48,10 +50,24 @@ test.for([5, 5.2, 5.45, 5.7, 5.85, 8.5])("the card has the election's true lengt
   expect(headlineText(card, null)).toMatch(/No write was possible for [\d.]+ m?s\./);
 });
 
-test('what the clients measured is a row with the timeline’s name for it', () => {
-  const card = cardOf(playTo(playTo(openLive(), 5.85, { kill: 'leader' }), 11));
-  expect(waitRows(card)[0]).toEqual(['Clients waited for the first answer', '147 ms']);
-  expect(stallLabels(147_000, true)[0]).toBe('Clients waited 0.1 s');
+test('an outage has one length on the card and the strip, and what the clients measured is in Metrics', () => {
+  const session = playTo(playTo(openLive(), 5, { isolate: 'leader' }), 22);
+  const card = cardOf(session);
+  const [, total] = impactText(card);
+  const text = [headlineText(card, null), ...listRemarks(card), lossesText(card)].join(' ');
+
+  expect(text.match(/[\d.]+ m?s\b/g)).toEqual([total]);
+  expect(listRemarks(card)).toEqual([]);
+  expect(frameAt(session, ALL).timeline!.stalls.map((stall) => stallLabels(stall).at(-1))).toEqual([total]);
+  expect(measuredText(card)).toContain('clients waited 10.7 s');
+
+  const { whole } = requestMetrics(playTo(playTo(session, 22, { pause: 's1' }), 25), {
+    client: null,
+    kind: null,
+    width: 400,
+    height: 200,
+  }).report;
+  expect([whole.isUnfinished, formatOutage(whole)]).toEqual([true, '13.0 s']);
 });
 
 test.for(['services/group-membership', 'services/lock'])("in %s, a dead client's countdown ends when its session does", (id) => {
@@ -105,5 +121,5 @@ test('a local session has a countdown, and its expiry has a step, a mark in Metr
   playTo(session, 25);
   expect(lanesOf(session).clients[0]!.expired[0]!.at / 1e6).toBeCloseTo(deadline / 1e6, 2);
   expect(JSON.stringify(logOf(session).live.steps)).toContain('s1 expires alice’s local session');
-  expect(sessionRows(cardOf(session))).toEqual([['Expired sessions (alice)', '1']]);
+  expect(lossesText(cardOf(session))).toContain('alice lost its session.');
 });

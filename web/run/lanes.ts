@@ -1,5 +1,6 @@
 /** Folds and unfolds the timeline's lanes. The browser remembers the choice, unless the page is embedded. */
 import { EMBEDDED } from '../store/embed.ts';
+import { hasTabsBesideLanes, isTimelinePane } from '../store/playback-bar.ts';
 import { readSetting, saveSetting } from '../store/saved-settings.ts';
 import { update } from '../store/store.ts';
 import { refreshFrame } from './controller.ts';
@@ -12,9 +13,8 @@ export function restoreLanes(): void {
 export function showLanes(isUnfolded: boolean): void {
   update((draft) => {
     draft.wantsLanes = isUnfolded;
-    if (draft.maximized === 'metrics' || isUnfolded) draft.maximized = null;
-    // Elsewhere, Metrics is a tab among the other panes.
-    if (!draft.isNarrow && EMBEDDED === null) draft.recentPanes = draft.recentPanes.filter((pane) => pane !== 'metrics');
+    if (isTimelinePane(draft.maximized ?? '') || isUnfolded) draft.maximized = null;
+    if (hasTabsBesideLanes(draft)) draft.recentPanes = draft.recentPanes.filter((pane) => !isTimelinePane(pane));
   });
   if (EMBEDDED === null) saveSetting('lanes', isUnfolded ? 'unfolded' : 'folded');
   refreshFrame();

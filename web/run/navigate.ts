@@ -38,10 +38,8 @@ export function showPane(pane: PaneName): void {
     const isWithMaximized = tabGroups(getState()).some((tabs) => tabs.includes(pane) && tabs.some((tab) => tab === draft.maximized));
     const isBesideTree = showsTreeFirst(getState()) && tabGroups(getState()).flat().includes(pane);
     if (!isBesideTree) draft.maximized = isWithMaximized ? pane : null;
-    // In a wide window, Messages takes the room of Znodes.
-    const isCovered = pane === 'znodes' && draft.isBroad && EMBEDDED === null;
-    draft.recentPanes = withPaneFirst(draft.recentPanes, pane).filter((each) => !isCovered || each !== 'messages');
-    const comesWithServers = EMBEDDED === null && ['logs', 'messages', 'znodes'].includes(pane);
+    draft.recentPanes = withPaneFirst(draft.recentPanes, pane);
+    const comesWithServers = EMBEDDED === null && (pane === 'logs' || pane === 'znodes');
     if (comesWithServers && showsApplicationAlone(getState())) draft.showsServers = true;
     draft.isProjecting = false;
     draft.lessonProgress = null;

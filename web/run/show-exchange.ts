@@ -1,23 +1,20 @@
-/** Opens Messages' sequence chart from other panes. */
+/** Moves the cursor to what a sequence chart shows. */
+import type { PinnedExchange } from '../store/state.ts';
 import { getState, update } from '../store/store.ts';
 import { sendQuery } from './connection.ts';
 import { goTo } from './controller.ts';
-import { showPane } from './navigate.ts';
-import { setSelection } from './select.ts';
+import { showStory } from './navigate.ts';
 
-/** Shows the exchange at the cursor. */
-export function showExchange(): void {
-  if (getState().selection.kind === 'zxid') setSelection({ kind: 'event' });
-  update((draft) => {
-    draft.spaceTime.showsAll = false;
-    draft.pinnedExchange = null;
-  });
-  showPane('messages');
+/** Goes to one of an exchange's events. Its chart stays open on the way there. */
+export function goWithin(exchange: PinnedExchange, event: number): void {
+  const events = [...exchange.events, getState().cursor.event];
+  update((draft) => void (draft.pinnedExchange = { ...exchange, events }));
+  goTo(event);
 }
 
-/** Goes to the end of the first takeover after an event, and shows it. */
+/** Goes to the end of the first takeover after an event, where Story has its chart open. */
 export async function showTakeover(since: number): Promise<void> {
   const end = await sendQuery('takeoverEnd', { since });
   if (typeof end === 'number') goTo(end);
-  showExchange();
+  showStory(getState().explanation === null ? 'violation' : 'steps');
 }

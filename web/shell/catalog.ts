@@ -27,6 +27,8 @@ export const PANE_COMPONENTS: Readonly<Record<PaneName, PreloadableComponent>> =
 
   messages: lazyWithPreload(async () => (await import('../panes/messages/MessagesPane.tsx')).MessagesPane),
 
+  'whole-run': lazyWithPreload(async () => (await import('../panes/messages/AllMessages.tsx')).AllMessagesView),
+
   metrics: lazyWithPreload(async () => (await import('../panes/metrics/MetricsPane.tsx')).MetricsPane),
 
   protocol: lazyWithPreload(async () => (await import('../panes/protocol/ProtocolPane.tsx')).ProtocolPane),

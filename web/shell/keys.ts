@@ -10,7 +10,7 @@ import { changeSpeed, togglePlay } from '../run/play.ts';
 import { redo, undo } from '../run/branches.ts';
 import { setSelection } from '../run/select.ts';
 import { EMBEDDED } from '../store/embed.ts';
-import { hasRunBar, isPaneVisible } from '../store/visible-panes.ts';
+import { hasRunBar, isPaneVisible, paneExists } from '../store/visible-panes.ts';
 import { showsRun } from '../store/route.ts';
 import { getState, update } from '../store/store.ts';
 import { showWholeRun, zoomTimeline } from '../panes/timeline/zoom.ts';
@@ -152,9 +152,10 @@ function open(key: string): boolean {
 /** Shows or hides the causes of the event in the space-time diagram. */
 function toggleCauses(): void {
   const state = getState();
-  const isShown = isPaneVisible(state, 'messages') && state.spaceTime.showsAll && state.spaceTime.showsCauses;
+  const pane = paneExists(state, 'messages') ? 'messages' : 'whole-run';
+  const isShown = isPaneVisible(state, pane) && state.spaceTime.showsAll && state.spaceTime.showsCauses;
   update((draft) => void Object.assign(draft.spaceTime, { showsCauses: !isShown, showsAll: true }));
-  if (!isShown) showPane('messages');
+  if (!isShown) showPane(pane);
 }
 
 /**

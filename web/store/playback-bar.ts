@@ -3,20 +3,27 @@ import { EMBEDDED } from './embed.ts';
 import type { PaneLayout, TabGroup } from './layout.ts';
 import type { State } from './state.ts';
 
-/** The lanes are folded into a strip, or they're unfolded and have Metrics as their second tab. */
-export type PlaybackView = 'strip' | 'lanes' | 'metrics';
+/** The panes that can take the lanes' place, since their time also runs sideways. */
+export const TIMELINE_PANES = ['metrics', 'whole-run'] as const;
+type TimelinePane = (typeof TIMELINE_PANES)[number];
+
+export type PlaybackView = 'strip' | 'lanes' | TimelinePane;
+
+export const isTimelinePane = (name: string): name is TimelinePane => TIMELINE_PANES.some((pane) => pane === name);
 
 const STRIP_HEIGHT = { bare: 56, captioned: 84, narrow: 152, cramped: 108 } as const;
 
-/** A phone has no room for Metrics below another pane, and an embed's author chose panes to show together. */
-export function hasMetricsBesideLanes({ isNarrow }: State): boolean {
+/** A phone has no room for these below another pane, and an embed's author chose panes to show together. */
+export function hasTabsBesideLanes({ isNarrow }: State): boolean {
   return !isNarrow && EMBEDDED === null;
 }
 
 export function playbackView(state: State): PlaybackView {
   const { route, maximized, recentPanes, wantsLanes, isNarrow } = state;
-  if (route.page === 'compare' || (maximized !== null && maximized !== 'metrics' && !isNarrow)) return 'strip';
-  if (hasMetricsBesideLanes(state) && recentPanes.includes('metrics')) return 'metrics';
+  if (route.page === 'compare' || (maximized !== null && !isTimelinePane(maximized) && !isNarrow)) return 'strip';
+
+  const tab = recentPanes.find(isTimelinePane);
+  if (hasTabsBesideLanes(state) && tab !== undefined) return tab;
   if (wantsLanes !== null) return wantsLanes ? 'lanes' : 'strip';
 
   return EMBEDDED?.panes.includes('timeline') === true ? 'lanes' : 'strip';
@@ -26,13 +33,13 @@ export function playbackView(state: State): PlaybackView {
 export function placePlaybackBar(layout: PaneLayout, state: State, hasCaption: boolean): PaneLayout {
   if (!('panes' in layout)) return { ...layout, parts: layout.parts.map((part) => placePlaybackBar(part, state, hasCaption)) };
   if (layout.panes.includes('timeline')) return playbackGroup(layout, state, hasCaption);
-  return hasMetricsBesideLanes(state) ? { ...layout, panes: layout.panes.filter((pane) => pane !== 'metrics') } : layout;
+  return hasTabsBesideLanes(state) ? { ...layout, panes: layout.panes.filter((pane) => !isTimelinePane(pane)) } : layout;
 }
 
 function playbackGroup(lanes: TabGroup, state: State, hasCaption: boolean): TabGroup {
   const view = playbackView(state);
   if (view === 'lanes') return lanes;
-  if (view === 'metrics') return { id: 'metrics', size: '48%', min: 160, panes: ['metrics', 'timeline'] };
+  if (view !== 'strip') return { id: view, size: '48%', min: 160, panes: [view, 'timeline'] };
 
   // A low phone that has Logs below the picture gives up the strip itself.
   const isCramped = !state.isTall && state.run?.isAboutRepair === true && state.run.isDemonstration;

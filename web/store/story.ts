@@ -3,12 +3,18 @@ import type { Draft } from 'immer';
 import type { Explanation } from '../../src/explain/steps/explanation.ts';
 import { REST_MAX_US } from '../../src/view/live/course.ts';
 import { followsSteps } from './current-step.ts';
-import type { State } from './state.ts';
+import { isRunPlaying } from './playback.ts';
+import type { PinnedExchange, State } from './state.ts';
 import { isPaneVisible, withPaneFirst } from './visible-panes.ts';
 
 /** The explanation whose numbered steps Story lists and Next walks through; null if it goes by the run's own steps. */
 export function toldViolation({ explanation, storyDetail, isProjecting, route }: State): Explanation | null {
   return storyDetail === 'steps' || isProjecting || route.page !== 'workbench' ? null : explanation;
+}
+
+export function heldExchange(state: State): PinnedExchange | null {
+  const { pinnedExchange, cursor } = state;
+  return !isRunPlaying(state) && pinnedExchange?.events.includes(cursor.event) === true ? pinnedExchange : null;
 }
 
 /** Whether the run has stopped at the end of its story. */

@@ -52,7 +52,7 @@ export const shortPath = (path: string): string =>
 export function spanLabels(span: ApplicationSpan): readonly string[] {
   const { kind, name, from, to } = span;
   if (kind === 'stall' && span.processes.length > 0) return [`${joinFirstFew(span.processes)} got stuck`, 'Stuck'];
-  if (kind === 'stall') return stallLabels(to - from, span.hasResumed).toSpliced(-1, 0, 'Waiting');
+  if (kind === 'stall') return stallLabels(span).toSpliced(-1, 0, ...(span.isDowntime ? [] : ['Waiting']));
   if (kind === 'outage') return [`${name} waited ${timeSpanText(to - from)}`, timeSpanText(to - from)];
   if (kind === 'leader') return [`${name} leads epoch ${span.epoch}`, `${name} leads`, name];
   return [kind === 'down' ? 'down' : truncateText(name)];

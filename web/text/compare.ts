@@ -43,6 +43,7 @@ export const COMPARE_TEXT = {
   toDecisive: 'Show the decisive difference',
   toFirst: 'Show the first difference',
   held: 'No violations so far',
+  fails: 'Fails its script',
   violated: ({ property, at }: FirstViolation): string => `Violates ${invariantLabel(property)} at ${shortTimeText(at)}`,
   view: 'Differences to list',
   views: [
@@ -64,11 +65,14 @@ export const COMPARE_TEXT = {
 } as const;
 
 export const COST_TEXT = {
+  script: 'Script',
+  verdict: (isOk: boolean, failed: string | null): string => (isOk ? 'Passes' : `Fails${failed === null ? '' : `: ${failed}`}`),
   result: 'Result',
   failed: 'Failed writes',
   unknown: 'Unknown writes',
   leader: 'Final leader',
-  noCard: 'No result card',
+  noCard: 'No result yet',
+  noFault: 'No fault in this time',
   noFigure: '–',
   noLeader: 'None',
   laterCards: (count: number): string => `And ${pluralize(count, 'later result')}.`,

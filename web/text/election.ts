@@ -15,12 +15,8 @@ export const ELECTION_TEXT = {
   from: 'from',
   agree: 'agree',
   none: 'no vote',
-  phase: 'Phase',
   history: 'Comparisons',
-  showMessages: 'Show in Messages',
-  nextChange: 'Next vote change',
   skip: 'Skip to the result',
-  noChange: 'No server changes its vote after this point.',
   noResult: 'No leader is elected after this point.',
 } as const;
 

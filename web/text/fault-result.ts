@@ -12,7 +12,6 @@ import type { Repair, Discard } from '../../src/view/live/repairs.ts';
 import { groupByKey } from '../../src/view/logs/collapse.ts';
 import { listText } from './lists.ts';
 import { zxidsText } from './sync.ts';
-import { STALL_NAME } from './timeline.ts';
 import { invariantLabel } from '../../src/properties/names.ts';
 import type { Downtime } from '../../src/view/live/downtime.ts';
 
@@ -37,7 +36,7 @@ export const RESULT_TEXT = {
   saved: (file: string) => ({ title: 'The test passes', text: `Run it with npx zablab run ${file}` }),
   notSaved: 'This run couldn’t be saved as a passing test',
   close: 'Fold the result',
-  showMessages: 'Show in Messages',
+  showTakeover: 'Go to the takeover',
   whereTimeWent: 'Where the time went',
 } as const;
 
@@ -143,7 +142,7 @@ export function outcomeText(result: FaultResult, violated: string | null): strin
   return impact.kind === 'still-stopped' ? '' : [...leader, ...(canDetectLoss ? ['No confirmed write was lost.'] : [])].join(' ');
 }
 
-/** What the headline leaves out, but a reader needs to draw the right conclusion. */
+/** What the headline and the picture leave out, but a reader needs to draw the right conclusion. */
 export function listRemarks(result: FaultResult): string[] {
   const { loop, exits, nonVoters, unaware, faults, expired, isRunning, end, repairs, discards } = result;
   const exited = [...new Set(exits.map(({ subject }) => subject))];
@@ -160,7 +159,7 @@ export function listRemarks(result: FaultResult): string[] {
     ),
     loop !== null && `${loop.name} kept dropping out and trying again.`,
     ...describeOutsiders(
-      end.outsiders.filter(({ name }) => name !== loop?.name && !unaware.includes(name)),
+      end.outsiders.filter(({ name, why }) => why !== 'cut-off' && name !== loop?.name && !unaware.includes(name)),
       'past',
     ),
     ...repairs
@@ -219,53 +218,27 @@ export function partLabel({ phase }: OutagePart, { elected }: FaultResult): stri
   }[phase];
 }
 
-type FigureRow = readonly [label: string, figure: string];
+/** What became of writes and sessions. The clients' waits are in Metrics, unless one of them is the card's only figure. */
+export function lossesText(result: FaultResult): string {
+  const { writes, expired, abandoned, application, longestWait, impact } = result;
+  const outcomes = [
+    writes.failed > 0 && `${pluralize(writes.failed, 'write')} failed`,
+    writes.unknown > 0 && `${writes.failed > 0 ? formatCount(writes.unknown) : pluralize(writes.unknown, 'write')} got no answer`,
+  ].filter((clause) => clause !== false);
+  // An application's rows have the expired sessions already.
+  const owners = [...new Set([...(application === null ? expired : []), ...abandoned])];
+  const isOnlyFigure = impact.kind === 'interrupted' && impactText(result)[1] === '' && impact.clients.includes(longestWait?.client ?? '');
 
-/** Returns what the clients measured, where it adds to the headline. Their outage begins only with the next request. */
-export function waitRows(result: FaultResult): FigureRow[] {
-  return [measuredStopRow(result), longestWaitRow(result)].filter((row) => row !== null);
-}
-
-function measuredStopRow({ downtime, impact }: FaultResult): FigureRow | null {
-  if (downtime === null || impact.kind !== 'stopped') return null;
-
-  const figure = `${impact.hasResumed ? '' : 'at least '}${timeSpanText(impact.durationUs)}`;
-  return figure === downtimeText(downtime) ? null : [`${STALL_NAME} for the first answer`, figure];
-}
-
-function longestWaitRow(result: FaultResult): FigureRow | null {
-  const { impact, longestWait } = result;
-  if (isOutageUnmeasured(result)) return null;
-  if (longestWait === null || !['stopped', 'still-stopped', 'interrupted'].includes(impact.kind)) return null;
-  if (impact.kind === 'interrupted' && !impact.clients.includes(longestWait.client)) return null;
-  const figure = timeSpanText(longestWait.durationUs);
-  const isImplied =
-    impact.kind === 'stopped' &&
-    impact.count === 1 &&
-    (longestWait.durationUs < impact.durationUs || figure === timeSpanText(impact.durationUs));
-  return isImplied
-    ? null
-    : [`Longest outage for one client (${longestWait.client})`, `${longestWait.isUnfinished ? 'at least ' : ''}${figure}`];
-}
-
-export function unknownLabel({ isSettled, tookEffect }: FaultResult): string {
-  if (tookEffect > 0) return `Unknown writes (${formatCount(tookEffect)} took effect)`;
-  return isSettled ? 'Unknown writes (none took effect)' : 'Unknown writes';
-}
-
-export function failedLabel({ neverSent, writes, canDetectLoss }: FaultResult): string {
-  if (!canDetectLoss) return 'Failed writes';
-  if (neverSent === 0) return 'Failed writes (rejected)';
-  return `Failed writes (${neverSent === writes.failed ? '' : `${formatCount(neverSent)} `}never sent)`;
-}
-
-export const LOST_LABEL = 'Lost writes (confirmed, then gone)';
-
-/** An application's rows have the expired sessions already. */
-export function sessionRows({ expired, abandoned, application }: FaultResult): (readonly [label: string, figure: string])[] {
-  const row = (title: string, clients: readonly string[]): (readonly [string, string])[] =>
-    clients.length === 0 ? [] : [[`${title} (${listText([...new Set(clients)], 'client')})`, formatCount(clients.length)]];
-  return [...row('Expired sessions', application === null ? expired : []), ...row('Sessions that the client gave up', abandoned)];
+  return [
+    isOnlyFigure &&
+      longestWait !== null &&
+      `${longestWait.client} waited ${longestWait.isUnfinished ? 'at least ' : ''}${timeSpanText(longestWait.durationUs)}.`,
+    outcomes.length > 0 &&
+      `${outcomes.join(', and ')}${result.tookEffect > 0 ? ` (${formatCount(result.tookEffect)} of those took effect)` : ''}.`,
+    owners.length > 0 && `${listText(owners, 'client')} lost ${owners.length === 1 ? 'its session' : 'their sessions'}.`,
+  ]
+    .filter((sentence) => sentence !== false)
+    .join(' ');
 }
 
 /** The card's three sentences. */
@@ -273,8 +246,11 @@ export function headlineText(result: FaultResult, violated: string | null): stri
   return `${situationText(result)} ${impactText(result).join('')} ${outcomeText(result, violated)}`.trim();
 }
 
-export function periodText({ faults: [first], at }: FaultResult): string {
-  return `Measured from ${shortTimeText(first.at)} to ${shortTimeText(at)}`;
+/** For Metrics: the card's period, and the clients' outage, which begins only with their next request. */
+export function measuredText({ faults: [first], at, impact }: FaultResult): string {
+  const period = `The latest result card measures from ${shortTimeText(first.at)} to ${shortTimeText(at)}.`;
+  if (impact.kind !== 'stopped') return period;
+  return `${period} In that time, clients waited ${impact.hasResumed ? '' : 'at least '}${timeSpanText(impact.durationUs)} for any answer.`;
 }
 
 const latencyText = (us: number | null): string => (us === null ? 'none' : timeSpanText(us));

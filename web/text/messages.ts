@@ -1,6 +1,7 @@
-/** Text of the Messages tab. */
+/** Text of the sequence charts and the space-time diagram. */
 import { joinWithAnd } from '../../src/base/english.ts';
 import { tenthsText } from '../../src/text/time.ts';
+import type { SaveKind } from '../../src/view/sequence/saves.ts';
 import type { ChartRow, SequenceChart } from '../../src/view/sequence/view-model.ts';
 import type { MarkKind } from '../../src/view/space-time/marks.ts';
 
@@ -8,7 +9,6 @@ export const SPACE_TIME_TEXT = {
   diagram: 'Space-time diagram',
   keys: 'Left and Right move along a line, Up and Down switch lines, and Enter jumps to the other end of a message. The plus, minus, and 0 keys zoom, and Page Up and Page Down scroll.',
   causesKey: 'W shows causes.',
-  wholeRun: 'Whole run',
   view: 'View',
   time: 'Space events by time',
   pings: 'Show pings',
@@ -66,18 +66,23 @@ export const SEQUENCE_TEXT = {
   none: 'No election or request has started yet.',
   before: 'Previous exchange',
   after: 'Next exchange',
+  saves: 'Saves',
   logged: 'logged',
   applied: 'applied',
   picture: 'Messages, for a slide',
   roles: { leader: 'leader', observer: 'observer', down: 'down', paused: 'paused', server: '', client: '' },
-  summary: ({ summary, pastAt }: SequenceChart): string => (pastAt === null ? summary : `At ${tenthsText(pastAt)} · ${summary}`),
+  summary: ({ summary, at, isPast }: SequenceChart): string => (isPast ? `At ${tenthsText(at)} · ${summary}` : summary),
 } as const;
 
-/** Says in words what a row's arrows show. */
-export function routeText({ arrows }: ChartRow, lines: SequenceChart['lines']): string {
-  if (arrows.length === 0) return '';
+export const SAVE_LETTERS: Readonly<Record<SaveKind, string>> = { acceptedEpoch: 'A', history: 'H', currentEpoch: 'C' };
 
+/** Says in words what a row's arrows and saves show. */
+export function routeText({ arrows, saves }: ChartRow, lines: SequenceChart['lines']): string {
   const ends = (end: 'from' | 'to'): string =>
     joinWithAnd(lines.filter((_, i) => arrows.some((arrow) => arrow[end] === i)).map(({ name }) => name));
-  return `From ${ends('from')} to ${ends('to')}${arrows.some(({ state }) => state === 'flying') ? ', in flight' : ''}`;
+  const route = `From ${ends('from')} to ${ends('to')}${arrows.some(({ state }) => state === 'flying') ? ', in flight' : ''}`;
+  const saved = saves.map(
+    ({ line, kind, value }) => `Then ${lines[line]?.name} saves ${kind === 'history' ? 'its history up to' : kind} ${value}`,
+  );
+  return [...(arrows.length === 0 ? [] : [route]), ...saved].join('. ');
 }

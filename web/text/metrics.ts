@@ -78,7 +78,7 @@ export const REQUEST_METRICS_TEXT = {
   wholeRun: 'Whole run',
   period: (from: number, to: number): string => `${[from, to].map((us) => Number((us / 1e6).toFixed(to < 10e6 ? 2 : 1))).join('–')} s`,
   method: (kind: RequestKind): string =>
-    `An outage is the longest that one client waited for an answer, even if others were served meanwhile. The timeline shows how long clients waited until any of them got an answer. Percentiles count successful ${kind}s only, after a client first connects.`,
+    `An outage is the longest that one client waited for an answer, even if others were served meanwhile. Percentiles count successful ${kind}s only, after a client first connects.`,
   earlier: (faults: number): string => `The table leaves out ${pluralize(faults, 'earlier fault')}.`,
   columns: ['client', 'request', 'made at (ms)', 'latency (ms)', 'outcome', 'error', 'event'],
   fileNote: (seed: string, client: string | null): string =>
@@ -89,9 +89,9 @@ export function latencyCell(us: number | null): string {
   return us === null ? METRICS_PANE_TEXT.none : formatAmount('us', us);
 }
 
-export function formatOutage({ outageUs: value, isUnfinished }: RequestTotals): string {
+export function formatOutage({ outageUs: value, isOutageOpen }: RequestTotals): string {
   if (value === null) return METRICS_PANE_TEXT.none;
-  return formatMeasurement({ unit: 'us', kind: 'outage', value, ...(isUnfinished && { atLeast: value }) });
+  return formatMeasurement({ unit: 'us', kind: 'outage', value, ...(isOutageOpen && { atLeast: value }) });
 }
 
 /** Sums up the run, with lost writes first. The middle part is its main figure. */

@@ -30,6 +30,7 @@ export const PANE_TITLES = {
   znodes: 'Znodes',
   logs: 'Logs',
   messages: 'Messages',
+  wholeRun: 'Whole run',
   metrics: 'Metrics',
   protocol: 'Protocol',
   timeline: 'Timeline',

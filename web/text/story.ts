@@ -3,7 +3,6 @@ import { pluralize } from '../../src/base/english.ts';
 import type { StepRow } from '../../src/view/live/progress.ts';
 import type { Step } from '../../src/view/live/steps.ts';
 import type { StoryRow } from '../../src/view/live/story-rows.ts';
-import type { LogReport } from '../../src/view/live/syncs.ts';
 import type { RunInfo } from '../protocol/protocol.ts';
 import { asSentence } from './captions.ts';
 import { listText } from './lists.ts';
@@ -30,12 +29,7 @@ export const STORY_TEXT = {
   notSeen: 'This didn’t happen in this run.',
   tries: 'Try it yourself',
   next: 'Up next',
-  votes: 'All votes and comparisons',
   place: (step: number, of: number): string => (step === 0 ? `${pluralize(of, 'step')} ahead` : `step ${step} of ${of}`),
-  learners: 'Synchronization of each follower',
-  promises: 'Epoch that each server has accepted',
-  accepted: (epoch: number): string => `Accepted epoch ${epoch}`,
-  overlap: 'Writes and elections both need a quorum. Quorums overlap, so the winner has every confirmed write.',
   demonstrations: 'Demonstrations',
   repairs: 'Log repair',
   offer: 'Follow a demonstration, one step at a time',
@@ -80,8 +74,6 @@ export const REPAIR_DEMONSTRATIONS: ReadonlyMap<string, string> = new Map([
   ['sync/old-leader-trunc', 'One write too many (TRUNC)'],
   ['sync/old-leader-snap', 'Both at once (SNAP)'],
 ]);
-
-const joinText = ({ learner, leader }: LogReport): string => `${leader} synchronizes ${learner}`;
 
 export interface RequestSummary {
   readonly client: string;
@@ -143,14 +135,4 @@ function passedOverText(servers: readonly PassedOver[]): string {
     return ` ${listText(names, 'server')} ${names.length === 1 ? `has a higher ID, but ${one}` : `have higher IDs, but ${several}`}.`;
   });
   return sentences.join('');
-}
-
-/** The heading of an open row, above its steps. */
-export function rowTitle({ steps }: StepRow): string {
-  const { facts } = steps.findLast((step) => step.facts.kind === 'winner') ?? steps[0];
-  if (facts.kind === 'winner') return `${facts.server} wins the election.`;
-  if (facts.kind === 'report') return `${joinText(facts.report)}.`;
-  if ('sync' in facts) return `${joinText(facts.sync)}.`;
-  if (facts.kind === 'expiry') return `${expiryText(facts.client, [], facts.old)}.`;
-  return 'The servers hold an election.';
 }

@@ -1,13 +1,16 @@
 /** Says why a leader chose DIFF, TRUNC, or SNAP, and what came of it. */
 import { joinWithAnd, pluralize } from '../../src/base/english.ts';
 import { shortenMiddle } from '../../src/base/text.ts';
-import { zxidText, type Zxid } from '../../src/base/zxid.ts';
+import { counterOf, zxidText, type Zxid } from '../../src/base/zxid.ts';
 import type { LogReport, Sync, SyncEnd } from '../../src/view/live/syncs.ts';
 
 const PATH_LENGTH_MAX = 20;
 
 export function logReportText({ leader, learner, lastZxid }: LogReport): string {
-  return `${learner} tells its leader, ${leader}, that its log ${lastZxid <= 0 ? 'is empty' : `ends at ${zxidText(lastZxid)}`}.`;
+  const tells = `${learner} tells its leader, ${leader}, that`;
+  if (lastZxid <= 0) return `${tells} its log is empty.`;
+  // The start of an epoch is no transaction.
+  return `${tells} ${counterOf(lastZxid) === 0 ? 'it’s at zxid' : 'its log ends at'} ${zxidText(lastZxid)}.`;
 }
 
 export const upToDateText = ({ leader, learner }: Sync): string => `${leader} tells ${learner} that it may serve clients (UPTODATE).`;
@@ -56,12 +59,4 @@ function contentsText({ discarded, clients, paths, isOnlySessionEnds }: SyncEnd)
   if (clients.length === 0) return '';
   const target = paths.length === 1 ? ` to ${shortenMiddle(paths.join(), PATH_LENGTH_MAX)}` : '';
   return `, ${discarded.length === 1 ? 'which' : 'including what'} ${clients.length > 2 ? 'several clients' : joinWithAnd(clients)} wrote${target}`;
-}
-
-/** A learner's row in Story. */
-export function syncStateText({ mode, proposals, end }: Sync): string {
-  if (end !== null && end.outcome !== 'differs' && end.discarded.length > 0) return `Discarded ${zxidsText(end.discarded)}`;
-  if (end !== null) return { repaired: 'In sync', pending: 'Acked', differs: 'Still differs' }[end.outcome];
-  if (mode === 'DIFF') return `Getting ${proposals === 0 ? 'no transactions' : pluralize(proposals, 'transaction')}`;
-  return mode === 'SNAP' ? 'Getting a full snapshot' : 'Truncating its log';
 }

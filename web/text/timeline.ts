@@ -1,7 +1,7 @@
 /** Text of the Timeline pane and of "Run until". */
 import { formatCount } from '../../src/base/english.ts';
 import type { FaultEvent, LaneMark, OngoingFault } from '../../src/view/record/lane-history.ts';
-import type { RoleSpan } from '../../src/view/timeline/view-model.ts';
+import type { RoleSpan, StallSpan } from '../../src/view/timeline/view-model.ts';
 import type { CountdownKind } from '../../src/view/live/countdowns.ts';
 import type { RequestMark } from '../../src/view/timeline/request-marks.ts';
 import { timeSpanText, tenthsText } from '../../src/text/time.ts';
@@ -70,11 +70,12 @@ export function paceText({ factor, step }: Pace): string {
 
 export const LATENCY_LABELS = { low: '2 ms', high: '10 s' } as const;
 
-/** A stall begins with a request, so it differs from a card's time in which no write was possible. */
-export const STALL_NAME = 'Clients waited';
-export function stallLabels(us: number, hasResumed: boolean): readonly string[] {
-  const length = `${hasResumed ? '' : 'at least '}${tenthsText(us)}`;
-  return [`${STALL_NAME} ${length}`, `Waited ${length}`, length];
+/** From longest to shortest. */
+export function stallLabels({ from, to, hasResumed, isDowntime }: StallSpan): readonly string[] {
+  if (isDowntime) return [`No writes for ${timeSpanText(to - from)}`, timeSpanText(to - from)];
+
+  const length = `${hasResumed ? '' : 'at least '}${tenthsText(to - from)}`;
+  return [`Clients waited ${length}`, `Waited ${length}`, length];
 }
 export const AHEAD_LABELS: Partial<Record<CountdownKind, string>> = { follower: 'starts an election', leader: 'steps down' };
 

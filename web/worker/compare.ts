@@ -16,7 +16,9 @@ import {
 import { DIVERGENCE_TEXT } from '../../src/text/decisions/questions.ts';
 import { shortTimeText } from '../../src/text/time.ts';
 import type { DivergenceHeadline } from '../../src/view/compare/headline.ts';
+import { extendLastResult } from '../../src/view/live/fault-results.ts';
 import { alignBranches, type AlignedBranches } from './align-branches.ts';
+import { judgeScripts, type ScriptVerdicts } from './compare-scripts.ts';
 import { runWithFixFrom, type FixedBranch } from './fixed-branch.ts';
 import {
   activeBranch,
@@ -29,6 +31,10 @@ import {
 } from './session.ts';
 import { eventAt } from './frame.ts';
 import { COMPARE_TEXT, describeAlternatives } from '../text/compare.ts';
+
+export interface Comparison extends CompareViewModel {
+  readonly scripts: ScriptVerdicts;
+}
 
 /** The run to compare with the active branch. */
 export interface ComparisonTarget {
@@ -48,10 +54,7 @@ export interface ComparisonTarget {
  * Compares the shown branch with another; null if that branch does not exist. Both are shown at the cursor's time. One request may not play them
  * far enough, and then the result's `behind` is set.
  */
-export function compareWith(
-  session: Session,
-  { branch, since, keepsActions = null, path = null }: ComparisonTarget,
-): CompareViewModel | null {
+export function compareWith(session: Session, { branch, since, keepsActions = null, path = null }: ComparisonTarget): Comparison | null {
   const shown = activeBranch(session);
   const named = session.branches[branch];
   if (named === undefined) return null;
@@ -88,7 +91,9 @@ export function compareWith(
   });
   const behind = unfinished.length === 0 ? null : Math.min(...unfinished.map(({ simulation }) => simulation.ensemble.world.now));
   const viewModel = compareViewModel(...sides, divergence, { until, behind, borrowed, laterActions }, path);
-  return { ...viewModel, headline: viewModel.headline && describeDifferingActions(viewModel.headline, aligned) };
+  // A run that takes a fix midway can't be played again from its start.
+  const scripts = withFix === null && viewModel.isSealed !== true ? judgeScripts(session, mine, theirs) : null;
+  return { ...viewModel, scripts, headline: viewModel.headline && describeDifferingActions(viewModel.headline, aligned) };
 }
 
 /** Whether only `one` has a sealed bug, and it hasn't yet violated an invariant that the other run keeps. */
@@ -173,6 +178,7 @@ function sideOf({ simulation, eventLog }: Branch, ensemble: CompareSide['ensembl
     atHead,
     nextAt: nextEventTime(simulation),
     violations,
+    lastResult: extendLastResult(eventLog, atHead, simulation.monitor),
     eventAt: (id) => eventAt(past, id).event,
   };
 }

@@ -1,4 +1,4 @@
-/** The sequence chart that Messages draws at the cursor. */
+/** The sequence chart of Story's open row, of a selected write, or of the exchange at the cursor. */
 import { makeNameLookup } from '../../src/ensemble/names.ts';
 import { traceRowAt } from '../../src/ensemble/trace.ts';
 import { packetsInFlight } from '../../src/kernel/network-faults.ts';
@@ -6,19 +6,21 @@ import type { InFlight } from '../../src/kernel/network-state.ts';
 import { checkpointsOf } from '../../src/simulation/simulation.ts';
 import type { EventLog } from '../../src/view/record/event-log.ts';
 import { messageSentBy } from '../../src/view/record/transcript.ts';
-import { adjacentExchange, currentExchange, exchangeBegunAt } from '../../src/view/sequence/current-exchange.ts';
+import { adjacentExchange, currentExchange, exchangeBegunAt, exchangeOfStep } from '../../src/view/sequence/current-exchange.ts';
 import { extendIndex, makeExchangeIndex, type ExchangeIndex } from '../../src/view/sequence/exchange-index.ts';
 import type { ChartSource, Exchange } from '../../src/view/sequence/exchange.ts';
 import { sequenceChart, type SequenceChart } from '../../src/view/sequence/view-model.ts';
 import { activeBranch, cursorEvent, type Session } from './session.ts';
 
 export interface ChartRequest {
-  /** The first event of an exchange to stay with while the cursor is on one of its rows. */
+  /** The first event of an exchange to stay with, because the user has clicked one of its rows. */
   readonly begun?: number;
   /** The event up to which the user has seen that exchange. Going back to one of its rows doesn't hide the others again. */
   readonly seen?: number;
   /** The selected transaction, whose write is drawn wherever the cursor is. */
   readonly zxid?: number;
+  /** The event of a step. Only that step's exchange is drawn, if it has one. */
+  readonly step?: number;
   readonly unfolded?: readonly string[];
   /** During playback, how much virtual time a write stays for. */
   readonly holdUs?: number;
@@ -41,26 +43,24 @@ export interface ChartResult {
 
 const indexes = new WeakMap<EventLog, ExchangeIndex>();
 
-export function chartAtCursor(session: Session, { begun = 0, seen = 0, zxid = 0, unfolded = [], holdUs = 0 }: ChartRequest): ChartResult {
-  const source = chartSource(session, 0);
+export function chartAtCursor(session: Session, request: ChartRequest): ChartResult {
+  const { begun = 0, seen = 0, zxid = 0, step = 0, unfolded = [], holdUs = 0 } = request;
+  const source = chartSource(session, seen);
   const { eventLog, cursor } = source;
   const index = indexes.get(eventLog) ?? makeExchangeIndex();
   indexes.set(eventLog, index);
   extendIndex(index, source);
 
-  const draw = (exchange: Exchange | undefined, from: ChartSource): SequenceChart | null =>
-    exchange === undefined || exchange.event > from.horizon.event ? null : sequenceChart(exchange, from, unfolded);
-  const seenSource = chartSource(session, seen);
-  const pinned = exchangeBegunAt(index, begun);
-  const pinnedChart = draw(pinned, seenSource);
-  const isOnPinned = spanOf(pinned)?.end === cursor.event || pinnedChart?.rows.some(({ event }) => event === cursor.event) === true;
+  const told = eventLog.live.steps.findLast(({ event }) => event === step);
+  const chosen = [index.requests.byZxid.get(zxid), exchangeBegunAt(index, begun)].find(
+    (each) => each && each.event <= source.horizon.event,
+  );
+  const exchange = chosen ?? (told === undefined ? currentExchange(index, source, holdUs) : exchangeOfStep(index, source, told));
+  const chart = exchange === undefined || exchange.event > source.horizon.event ? null : sequenceChart(exchange, source, unfolded);
 
-  const known = isOnPinned ? seenSource : source;
-  const chart =
-    draw(index.requests.byZxid.get(zxid), known) ?? (isOnPinned ? pinnedChart : draw(currentExchange(index, source, holdUs), source));
   const neighbor = (direction: 1 | -1): ExchangeSpan | null => spanOf(adjacentExchange(index, source, (chart ?? cursor).event, direction));
   // Playback would otherwise get a new result, and draw again, with every frame.
-  return { chart, seen: holdUs === 0 ? known.horizon.event : 0, before: neighbor(-1), after: neighbor(1) };
+  return { chart, seen: holdUs === 0 ? source.horizon.event : 0, before: neighbor(-1), after: neighbor(1) };
 }
 
 function spanOf(exchange: Exchange | undefined): ExchangeSpan | null {

@@ -35,6 +35,8 @@ export interface CompareSide {
   readonly nextAt: number;
   /** All violations of the run so far. */
   readonly violations: readonly ViolationRecord[];
+  /** Its latest result card, carried on to its latest event. */
+  readonly lastResult: FaultResult | null;
   readonly eventAt: (id: number) => TraceEvent;
 }
 
@@ -181,7 +183,7 @@ export function compareViewModel(
       theirs: storageOf(theirs.ensemble, pair.theirs, columns),
     })),
     costs: scope.behind === null && difference.first !== null ? compareCosts(mine, theirs, difference.first.event) : null,
-    results: { mine: lastResultOf(mine), theirs: lastResultOf(theirs) },
+    results: { mine: mine.lastResult, theirs: theirs.lastResult },
     stage: stageViewModelAt(theirs.eventLog, theirs.ensemble, path),
     myStage: scope.borrowed.mine.length === 0 ? null : stageViewModelAt(mine.eventLog, mine.ensemble, path),
   };
@@ -196,10 +198,6 @@ export function stageViewModelAt(eventLog: EventLog, ensemble: Ensemble, path: s
   const stage = withoutSpareClients(wholeStage, liveViewModel(ensemble, eventLog, now));
   const step = stepOfEvent(eventLog, events, ensemble.world.record.node);
   return { ...stage, subject, application: applicationStage(ensemble, eventLog, now, step) };
-}
-
-function lastResultOf({ eventLog }: CompareSide): FaultResult | null {
-  return eventLog.live.faults.results.at(-1) ?? null;
 }
 
 function firstViolationIn({ violations, trace, atHead }: CompareSide): FirstViolation | null {

@@ -7,11 +7,14 @@ import type { EventLog } from '../record/event-log.ts';
 interface PlayedRun {
   readonly eventLog: EventLog;
   readonly atHead: Ensemble;
+  readonly lastResult: FaultResult | null;
 }
 
 export interface RunCost {
   /** Oldest first. */
   readonly cards: readonly FaultResult[];
+  /** Whether it had any fault in that time. Its card may not be due yet. */
+  readonly hasFault: boolean;
   /** The sums of the cards' figures; null if no card has them. */
   readonly writes: { readonly failed: number; readonly unknown: number } | null;
   /** The leader with a working quorum at the end; null for none. */
@@ -34,13 +37,15 @@ function listCards({ eventLog }: PlayedRun): FaultResult[] {
 }
 
 function costSince(run: PlayedRun, since: number): RunCost {
-  const cards = listCards(run).filter(({ faults }) => faults[0].event >= since);
+  const extended = [...listCards(run).slice(0, -1), ...(run.lastResult === null ? [] : [run.lastResult])];
+  const cards = extended.filter(({ faults }) => faults[0].event >= since);
   const sum = (outcome: 'failed' | 'unknown'): number => cards.reduce((total, { writes }) => total + writes[outcome], 0);
   // A program's card counts its own work instead.
   const countsWrites = cards.some(({ application }) => application?.hasPrograms !== true);
 
   return {
     cards,
+    hasFault: run.eventLog.live.faults.actions.some(({ event, isRepair }) => !isRepair && event >= since),
     writes: countsWrites ? { failed: sum('failed'), unknown: sum('unknown') } : null,
     leader: findWorkingQuorum(run.atHead)?.leader.name ?? null,
   };

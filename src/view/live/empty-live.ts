@@ -15,7 +15,7 @@ export const EMPTY_LIVE: LiveViewModel = {
   loop: null,
   isLossy: false,
   step: null,
-  progress: { current: null, phase: null, syncs: [], rows: [], earlier: 0, failedLines: [], prints: [] },
+  progress: { current: null, phase: null, rows: [], earlier: 0, failedLines: [], prints: [] },
   vote: null,
   action: null,
   lastCommit: 0,

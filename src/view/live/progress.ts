@@ -5,7 +5,6 @@ import { areAlike, isProcessStep } from '../application/story/rows.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { FailedLine, LiveHistory } from './history.ts';
 import type { Step } from './steps.ts';
-import { RECENT_SYNCS_MAX, syncsUpTo, type Sync } from './syncs.ts';
 
 /** A request, a notification, a fault, an election, or the like. */
 export interface StepRow {
@@ -26,8 +25,6 @@ export interface ProgressViewModel {
   readonly current: Step | null;
   /** The latest step of an election or a synchronization that's under way; null if none is. */
   readonly phase: Step | null;
-  /** Meanwhile, each learner's latest synchronization in the newest epoch. */
-  readonly syncs: readonly Sync[];
   /** Oldest first. */
   readonly rows: readonly StepRow[];
   /** The event of the latest step that's too old to have a row; 0 for none. */
@@ -49,7 +46,7 @@ const ROW_STEPS_MAX = 14;
 /** Limits the work per frame. */
 const RECENT_STEPS_MAX = 2000;
 
-export function progressViewModel({ steps, syncs, begin, failedLines, story }: LiveHistory, id: number, time: number): ProgressViewModel {
+export function progressViewModel({ steps, begin, failedLines, story }: LiveHistory, id: number, time: number): ProgressViewModel {
   const count = countUpToEvent(steps, id);
   const recent = steps.slice(Math.max(0, count - RECENT_STEPS_MAX), count).filter(({ isFolded }) => isFolded !== true);
   const isSetup = ({ event }: Step): boolean => event <= begin && begin <= id;
@@ -62,8 +59,6 @@ export function progressViewModel({ steps, syncs, begin, failedLines, story }: L
   const reached = turn?.sequence.topic === 'sync' ? recent.findLast(({ sequence }) => sequence === turn.sequence) : turn;
   const isLastInFlight = reached === current && current.facts.kind === 'up-to-date';
   const phase = reached !== undefined && (isOpen(reached, 0) || isLastInFlight) ? reached : null;
-  const known = phase === null ? [] : syncsUpTo(syncs, id, RECENT_SYNCS_MAX);
-  const latest = new Map(known.filter(({ epoch }) => epoch === known.at(-1)?.epoch).map((sync) => [sync.node, sync]));
   const failed = failedLines.slice(0, Math.min(FAILED_LINES_MAX, countUpToEvent(failedLines, id)));
   const rows = listRows(recent, current).map((row) => ({
     ...row,
@@ -73,7 +68,7 @@ export function progressViewModel({ steps, syncs, begin, failedLines, story }: L
   const printed = countUpToEvent(story.prints, id);
   const prints = story.prints.slice(Math.max(0, printed - PRINTS_MAX), printed);
   const earlier = rows.length < ROWS_MAX ? undefined : recent.findLast(({ event }) => event < (rows[0]?.first ?? 0));
-  return { current, phase, syncs: [...latest.values()], rows, earlier: earlier?.event ?? 0, failedLines: failed, prints };
+  return { current, phase, rows, earlier: earlier?.event ?? 0, failedLines: failed, prints };
 }
 
 interface GrowingRow {

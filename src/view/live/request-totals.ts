@@ -22,7 +22,9 @@ export interface RequestTotals extends OutcomeCounts {
   readonly p99: number | null;
   /** The longest that one client waited for an answer; null without requests. */
   readonly outageUs: number | null;
-  /** Whether some wait didn't end, so that the outage is a lower bound. */
+  /** Whether that longest wait is still going on, so that the outage is a lower bound. */
+  readonly isOutageOpen: boolean;
+  /** Whether any wait is. */
   readonly isUnfinished: boolean;
   /** Number of requests by error. */
   readonly errors: Readonly<Record<string, number>>;
@@ -120,6 +122,7 @@ export function sumUp(requests: readonly RequestRecord[], waits: readonly Wait[]
     p50: percentile(latencies, 50),
     p99: percentile(latencies, 99),
     outageUs: longest === null ? null : longest.to - longest.from,
+    isOutageOpen: longest?.isUnfinished === true,
     isUnfinished: waits.some(({ isUnfinished }) => isUnfinished),
     errors: Object.fromEntries(errors),
   };

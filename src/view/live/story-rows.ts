@@ -13,6 +13,19 @@ export interface StoryRow extends StepRow {
   readonly last: Step;
 }
 
+const CHARTED_TOPICS: readonly Step['sequence']['topic'][] = ['election', 'sync', 'request', 'watch', 'expiry'];
+
+/** Returns the step whose exchange Story opens as a chart. A takeover stays open through its repairs, and through what clients notice. */
+export function findChartedStep(rows: readonly StepRow[], current: Step | null, phase: Step | null): Step | null {
+  const own = current !== null && CHARTED_TOPICS.includes(current.sequence.topic) ? current : phase;
+  const election = rows.findLast(({ steps }) => steps[0].sequence.topic === 'election')?.steps.at(-1);
+  if (election === undefined || own === null) return own;
+
+  const isUnderWay = phase !== null && election.index < election.sequence.count;
+  const isItsRepair = own.sequence.topic === 'sync' && election.sequence.first < own.sequence.first && own.sequence.first < election.event;
+  return isUnderWay || isItsRepair ? election : own;
+}
+
 export function listStoryRows(rows: readonly StepRow[]): StoryRow[] {
   const hasProcesses = rows.some(({ steps }) => steps[0].facts.kind === 'process');
   return rows

@@ -1,4 +1,4 @@
-/** Decides which exchange Messages draws: the one that the cursor or Story is at, or else the latest. */
+/** Decides which exchange a chart draws: the one that the cursor or Story is at, or else the latest. */
 import { traceRowAt } from '../../ensemble/trace.ts';
 import { operationText } from '../../text/narration/operations.ts';
 import { isWrite } from '../../zookeeper/server/protocol.ts';
@@ -64,7 +64,7 @@ function isNotable({ kind, event, messages, notes }: Exchange, { eventLog }: Cha
   return packet?.type !== 'OP' || isWrite(packet.operation) || trafficSince === 0 || event < trafficSince;
 }
 
-function exchangeOfStep(index: ExchangeIndex, source: ChartSource, { event, sequence, facts, focus }: Step): Exchange | undefined {
+export function exchangeOfStep(index: ExchangeIndex, source: ChartSource, { event, sequence, facts, focus }: Step): Exchange | undefined {
   if (sequence.topic === 'election' || sequence.topic === 'expiry') return exchangeBegunAt(index, sequence.first);
   if (sequence.topic === 'sync') return index.joins.handshakes.get(sequence.link)?.exchange;
   if (facts.kind === 'fault') return undefined;

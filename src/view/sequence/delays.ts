@@ -1,5 +1,5 @@
-/** The rows that say where the time went, since a chart isn't to scale: slow messages, silences, and faults. */
-import { BLOCKAGE_TEXT, FAULT_REASONS, faultEndWords, MISHAP_REASONS, VOTE_TEXT, WAIT_TEXT } from '../../text/sequence-rows.ts';
+/** Says where the time went, since a chart isn't to scale. A loss, a hold, a silence, and a fault get rows, but a slow message doesn't. */
+import { BLOCKAGE_TEXT, DELAY_TEXT, FAULT_REASONS, faultEndWords, MISHAP_REASONS, VOTE_TEXT, WAIT_TEXT } from '../../text/sequence-rows.ts';
 import { timeSpanText } from '../../text/time.ts';
 import { groupByKey } from '../logs/collapse.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
@@ -18,8 +18,29 @@ interface Blockage {
 /** A trace row's kind ends with the event's effect. */
 const DISK_EVENT = />(?:create|append|fsync|rename)$/;
 
-export function isSlow(message: Message, { horizon }: ChartSource): boolean {
-  return isRead(message, horizon.event) && message.receivedAt - message.at >= LONG_US;
+const transitUs = ({ at, receivedAt }: Message): number => receivedAt - at;
+
+function tookLong(message: Message, { horizon }: ChartSource): boolean {
+  return isRead(message, horizon.event) && transitUs(message) >= LONG_US;
+}
+
+/** Whether it arrived, but only after it was lost or kept back. */
+export function isLate(message: Message, source: ChartSource): boolean {
+  return tookLong(message, source) && (message.mishap !== null || listBlockages(message, source).length > 0);
+}
+
+function isSlow(message: Message, source: ChartSource): boolean {
+  return tookLong(message, source) && !isLate(message, source);
+}
+
+/** Returns how long the row's slowest message took; '' if none was slow. */
+export function describeDelay({ messages }: Row, source: ChartSource): string {
+  const [slowest] = messages.filter((each) => isSlow(each, source)).sort((a, b) => transitUs(b) - transitUs(a));
+  if (slowest === undefined) return '';
+
+  const fast = messages.filter((each) => isRead(each, source.horizon.event) && !tookLong(each, source));
+  const end = (['to', 'from'] as const).find((side) => fast.length > 0 && fast.every((each) => each[side] !== slowest[side]));
+  return end === undefined ? DELAY_TEXT.all(transitUs(slowest)) : DELAY_TEXT.one(transitUs(slowest), end, source.names.node(slowest[end]));
 }
 
 function snapshotsDuring({ eventLog: { faultSnapshots } }: ChartSource, since: number, until: number): FaultSnapshot[] {
@@ -58,15 +79,15 @@ function listBlockages(message: Message, source: ChartSource): Blockage[] {
   });
 }
 
-/** Returns the waits of slow messages. The time that a fault blocked them stands above its repair, and the rest below. */
+/** Returns the waits of late messages. The time that a fault blocked them stands above its repair, and the rest below. */
 export function transitRows(rows: readonly Row[], source: ChartSource): Row[] {
   return [...blockageRows(rows, source), ...arrivalRows(rows, source)].filter(({ durationUs }) => durationUs >= LONG_US);
 }
 
 /** The messages that one repair sets free share a row. */
 function blockageRows(rows: readonly Row[], source: ChartSource): Row[] {
-  const slow = rows.flatMap(({ messages }) => messages.filter((each) => isSlow(each, source))).sort((a, b) => a.event - b.event);
-  const blocked = slow.flatMap((message) => listBlockages(message, source).map((blockage) => ({ ...blockage, message })));
+  const late = rows.flatMap(({ messages }) => messages.filter((each) => isLate(each, source))).sort((a, b) => a.event - b.event);
+  const blocked = late.flatMap((message) => listBlockages(message, source).map((blockage) => ({ ...blockage, message })));
 
   return groupByKey(blocked, ({ kind, end }) => `${kind} ${end.event}`).map((group) => {
     const [{ kind, since, end, message }] = group;
@@ -92,9 +113,9 @@ function arrivalRows(rows: readonly Row[], source: ChartSource): Row[] {
   return rows.flatMap((row) => {
     const { name, messages, parts } = row;
     const areVotes = messages[0]?.packet.type === 'NOTIFICATION';
-    const slow = messages.filter((each) => isSlow(each, source)).sort((a, b) => a.received - b.received);
+    const late = messages.filter((each) => isLate(each, source)).sort((a, b) => a.received - b.received);
     // A repeated vote has arrived with its first copy, and a DIFF or a SNAP with its last packet.
-    const arrivals = groupByKey(areVotes ? slow : slow.toReversed(), ({ from, to }) => `${from} ${to}`).map(([each]) => each);
+    const arrivals = groupByKey(areVotes ? late : late.toReversed(), ({ from, to }) => `${from} ${to}`).map(([each]) => each);
     const lastFirst = arrivals.sort((a, b) => b.received - a.received);
     const together = groupByKey(
       lastFirst,
@@ -141,10 +162,14 @@ export function faultRows({ eventLog, ensemble }: ChartSource, since: number, un
 export function withSilences(rows: readonly Row[], source: ChartSource, reasonBefore: (next: Row) => string | null, start: number): Row[] {
   const sorted = sortRows(rows);
   const waits = sorted.filter(({ kind }) => kind === 'wait');
+  // The time that a message spends on its way is on its own row.
+  const arrivals = sorted
+    .flatMap(({ messages }) => messages.filter((each) => isSlow(each, source)))
+    .sort((a, b) => a.received - b.received);
   let reached = start;
 
   return sorted.flatMap((row, i) => {
-    const since = reached;
+    const since = Math.max(reached, arrivals.findLast(({ received }) => received <= row.event)?.receivedAt ?? 0);
     reached = Math.max(reached, row.at);
     if (row.at - since < LONG_US) return row;
 

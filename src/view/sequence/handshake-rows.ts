@@ -1,9 +1,9 @@
 /** The rows from FOLLOWERINFO to UPTODATE. Learners that say or hear the same thing together share a row. */
-import { ACK_TEXT, packetWords, parcelWords, type RowWords } from '../../text/sequence-rows.ts';
+import { ACK_TEXT, FACT_TEXT, packetWords, parcelWords, type RowWords } from '../../text/sequence-rows.ts';
 import { groupByKey } from '../logs/collapse.ts';
 import type { Message } from '../record/transcript.ts';
-import type { ChartSource } from './exchange.ts';
-import { batchMessages, messageRow, type Row } from './rows.ts';
+import { notesOfType, type ChartSource, type Exchange } from './exchange.ts';
+import { batchMessages, distinct, messageRow, type Batch, type Row } from './rows.ts';
 
 const HANDSHAKE = new Set([
   'FOLLOWERINFO',
@@ -18,11 +18,22 @@ const HANDSHAKE = new Set([
   'UPTODATE',
 ]);
 
+/** With more learners than this, each kind of message has one row, with its count. */
+const LEARNERS_MAX = 6;
+
+export function isHello({ packet: { type } }: Message): boolean {
+  return type === 'FOLLOWERINFO' || type === 'OBSERVERINFO';
+}
+
+export function isCrowded({ messages }: Exchange): boolean {
+  return distinct(messages.filter(isHello).map(({ from }) => from)).length > LEARNERS_MAX;
+}
+
 export function isSyncHeader({ packet: { type } }: Message): boolean {
   return type === 'DIFF' || type === 'TRUNC' || type === 'SNAP';
 }
 
-export function handshakeRows(messages: readonly Message[], dividers: readonly Row[], source: ChartSource): Row[] {
+export function handshakeRows(exchange: Exchange, messages: readonly Message[], dividers: readonly Row[], source: ChartSource): Row[] {
   const steps = messages.filter(({ packet }) => HANDSHAKE.has(packet.type));
   const cargo = groupByKey(
     messages.filter(({ packet }) => !HANDSHAKE.has(packet.type)),
@@ -30,12 +41,34 @@ export function handshakeRows(messages: readonly Message[], dividers: readonly R
   );
   const cargoOf = (header: Message): readonly Message[] => cargo.find(([{ link }]) => link === header.link) ?? [];
 
-  return batchMessages(steps, dividers, (message) => describe(message, source).join()).map((batch) => {
-    const row = messageRow(batch, describe(batch[0], source));
+  const isCounted = isCrowded(exchange);
+  const batches = isCounted ? groupByKind(exchange, steps) : batchMessages(steps, dividers, (message) => describe(message, source).join());
+
+  return batches.map((batch) => {
+    const row = messageRow(batch, isCounted ? describeAll(batch, source) : describe(batch[0], source));
     const packets = isSyncHeader(batch[0]) ? batch.flatMap(cargoOf).sort((a, b) => a.event - b.event) : [];
     const parts = packets.map((each) => messageRow([each], packetWords(each.packet)));
     return { ...row, messages: [...batch, ...packets], parts };
   });
+}
+
+/** Each time that a server wins, its handshakes begin anew. */
+function groupByKind(exchange: Exchange, steps: readonly Message[]): Readonly<Batch>[] {
+  const hellos = new Map(steps.filter(isHello).map((hello) => [hello.link, hello]));
+  const elections = notesOfType(exchange, 'elected');
+
+  return groupByKey(steps, ({ link, packet }) => {
+    const hello = hellos.get(link);
+    const attempt = hello && elections.findLast(({ node, event }) => node === hello.to && event < hello.event);
+    return `${attempt?.event} ${packet.type}`;
+  });
+}
+
+/** Quotes the messages only if they all say the same. */
+function describeAll(batch: Readonly<Batch>, source: ChartSource): RowWords {
+  const [name, detail] = describe(batch[0], source);
+  const isUnanimous = batch.every((message) => describe(message, source)[1] === detail);
+  return FACT_TEXT.counted([name, isUnanimous ? detail : ''], batch.length);
 }
 
 function describe(message: Message, { eventLog }: ChartSource): RowWords {

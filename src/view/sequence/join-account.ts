@@ -1,16 +1,19 @@
 /** Tells a takeover or a rejoin: its votes, its quorums, its waits, and each learner's handshake. */
 import { describeLeaveReason } from '../../text/narration/left-role.ts';
-import { FACT_TEXT, QUORUM_TEXT, WAIT_TEXT } from '../../text/sequence-rows.ts';
+import { FACT_TEXT, WAIT_TEXT } from '../../text/sequence-rows.ts';
 import { JOIN_TITLES, LEADER_FAULTS } from '../../text/sequence-titles.ts';
 import { roleAt } from '../facts/processes.ts';
 import { groupByKey } from '../logs/collapse.ts';
 import { isRead, type Message, type NotedEvent } from '../record/transcript.ts';
 import { faultRows, ongoingWait, transitRows, withSilences } from './delays.ts';
 import { notesOfType, type ChartSource, type Exchange, type Moment } from './exchange.ts';
-import { handshakeRows, isSyncHeader } from './handshake-rows.ts';
+import { handshakeRows, isCrowded, isHello, isSyncHeader } from './handshake-rows.ts';
 import { withPhases } from './phases.ts';
-import { distinct, foldRows, LONG_US, makeRow, sortRows, waitRow, type Account, type Row } from './rows.ts';
+import { quorumRows } from './quorum-rows.ts';
+import { distinct, foldRows, LONG_US, makeRow, sortRows, waitRow, type Account, type Batch, type Row } from './rows.ts';
 import { voteRows } from './vote-rows.ts';
+
+const TURNS: readonly NotedEvent['note']['type'][] = ['election-started', 'quorum-agrees', 'elected'];
 
 export function joinAccount(exchange: Exchange, source: ChartSource): Account {
   const { eventLog, horizon, names, ensemble } = source;
@@ -26,9 +29,13 @@ export function joinAccount(exchange: Exchange, source: ChartSource): Account {
     exchange.messages.filter(({ packet }) => packet.type !== 'NOTIFICATION'),
     ({ link }) => String(link),
   );
+  // In a crowd, the learners that the quorum didn't need would repeat every row.
+  const isSelective = end !== undefined && isCrowded(exchange) && notesOfType(exchange, 'established').length > 0;
+  const isLatecomer = (handshake: Readonly<Batch>): boolean =>
+    isSelective ? !handshake.some((each) => each.packet.type === 'ACK' && isRead(each, until.event)) : handshake[0].event > until.event;
   const messagesOf = (isLate: boolean): Message[] =>
     handshakes
-      .filter(([first]) => first.event > until.event === isLate)
+      .filter((handshake) => isLatecomer(handshake) === isLate)
       .flat()
       .sort((a, b) => a.event - b.event);
 
@@ -39,7 +46,7 @@ export function joinAccount(exchange: Exchange, source: ChartSource): Account {
     ...departureRows(exchange, source),
     ...faultRows(source, exchange.event, until.event, []),
   ].filter(({ event }) => event <= until.event);
-  const sent = [...voteRows(exchange, votes, facts, source), ...handshakeRows(messagesOf(false), facts, source)];
+  const sent = [...voteRows(exchange, votes, facts, source), ...handshakeRows(exchange, messagesOf(false), facts, source)];
   // A vote that arrives after the election no longer matters.
   const decided = Math.min(until.event, decision?.event ?? Infinity);
   const matters = ({ packet, received }: Message): boolean => packet.type !== 'NOTIFICATION' || received <= decided;
@@ -47,16 +54,14 @@ export function joinAccount(exchange: Exchange, source: ChartSource): Account {
   const arrivals = transitRows(awaited, source);
   const told = withSilences([...facts, ...sent, ...arrivals], source, (next) => explainPause(exchange, next, source), exchange.at);
 
-  const late = sortRows([...handshakeRows(messagesOf(true), [], source), ...refusals.filter(({ event }) => event > until.event)]);
-  const learners = handshakes.flatMap(([first]) => (first.event > until.event ? names.node(first.from) : []));
-  const [firstLate, ...otherLate] = late;
-  const latecomers =
-    firstLate === undefined || learners.length === 0
-      ? []
-      : [foldRows([firstLate, ...otherLate], FACT_TEXT.latecomers(learners, firstLate.at - until.at))];
+  const late = sortRows([...handshakeRows(exchange, messagesOf(true), [], source), ...refusals.filter(({ event }) => event > until.event)]);
+  const learners = distinct(handshakes.filter(isLatecomer).map(([{ from }]) => names.node(from)));
+  const latecomers = foldLatecomers(late, learners, until, told.at(-1) ?? until);
 
-  const waiting = end === undefined ? ongoingWait(told, source, describeWait(exchange, source), listWaiters(exchange)) : [];
-  const rows = withPhases([...sortRows([...told, ...latecomers]), ...waiting], exchange, until, source);
+  const phased = withPhases(sortRows([...told, ...latecomers]), exchange, until, source);
+  const waiters = listWaiters(exchange, source);
+  const isWaiting = end === undefined && waiters.length > 0;
+  const rows = [...phased, ...(isWaiting ? ongoingWait(phased, source, describeWait(exchange, source), waiters) : [])];
   const cast = { rows, leader, principals: [exchange.node] };
   return exchange.kind === 'takeover' ? headTakeover(cast, exchange, end, source) : headRejoin(cast, exchange, end, source);
 }
@@ -72,10 +77,18 @@ function hadDecided({ notes }: Exchange, { node, event }: Pick<NotedEvent, 'node
   return notes.some((each) => each.note.type === 'elected' && each.node === node && each.event < event);
 }
 
-/** Returns the servers that have come as far as the election has. */
-function listWaiters(exchange: Exchange): number[] {
-  const turn = lastTurn(exchange, Infinity);
-  return turn === undefined ? [exchange.node] : distinct(notesOfType(exchange, turn.type).map(({ node }) => node));
+/** Those that began before the takeover's end stand below `last`, its last row. */
+function foldLatecomers([first, ...rest]: readonly Row[], learners: readonly string[], end: Moment, last: Moment): Row[] {
+  if (first === undefined || learners.length === 0) return [];
+
+  const { event, at } = first.event > end.event ? first : last;
+  return [{ ...foldRows([first, ...rest], FACT_TEXT.latecomers(learners, first.at - end.at)), event, at }];
+}
+
+/** Returns the running servers that have come as far as the election has. */
+function listWaiters(exchange: Exchange, { horizon }: ChartSource): number[] {
+  const turns = listTurns(exchange, horizon.event);
+  return distinct(turns.filter(({ note }) => note.type === turns.at(-1)?.note.type).map(({ node }) => node));
 }
 
 /** A rejoin also ends if its server gives up, or if a takeover begins. */
@@ -87,44 +100,9 @@ function findEnd(exchange: Exchange, { eventLog, horizon }: ChartSource): Moment
   return exchange.notes.find(({ note }) => ['serving', 'established', 'left-role', 'node-down'].includes(note.type)) ?? steps[0];
 }
 
-/** Every server notes its own quorum of votes, and the winner's speaks for all. A quorum that a better vote overturned gets no row. */
-function quorumRows(exchange: Exchange, { names }: ChartSource): Row[] {
-  const agreed = groupByKey(notesOfType(exchange, 'quorum-agrees'), ({ note: { vote } }) => `${vote.leader} ${vote.electionEpoch}`);
-  const elections = notesOfType(exchange, 'elected');
-  const ofVotes = agreed.flatMap((group) => {
-    const { vote } = group[0].note;
-    const winner = names.server(vote.leader);
-    const elected = elections.find(({ note }) => note.how === 'quorum' && note.leader === vote.leader && note.round === vote.electionEpoch);
-    const first = group.find(({ node, at }) => names.node(node) === winner && at - group[0].at < LONG_US) ?? group[0];
-    const row = makeRow('quorum', first, QUORUM_TEXT.votes(first.note.voters.map(names.server), winner));
-    if (elected === undefined) return group === agreed.at(-1) ? row : [];
-
-    const waiting = group.filter(({ event }) => event <= elected.event);
-    const since = waiting.findLast(({ node }) => node === elected.node) ?? first;
-    return [
-      row,
-      waitRow(
-        since.at,
-        elected,
-        WAIT_TEXT.finalize,
-        waiting.map(({ node }) => node),
-      ),
-    ];
-  });
-
-  const ofAcks = notesOfType(exchange, 'established').map((established) => {
-    const acked = notesOfType(exchange, 'newleader-acked').findLast(
-      ({ node, event }) => node === established.node && event <= established.event,
-    );
-    const members = acked?.note.have.map(names.server) ?? [names.node(established.node)];
-    return makeRow('quorum', established, QUORUM_TEXT.synced(members), { nodes: [established.node] });
-  });
-  return [...ofVotes, ...ofAcks];
-}
-
 /** A learner that finds its leader's port closed sleeps before it tries again. */
 function refusalRows(exchange: Exchange, { names, eventLog, ensemble }: ChartSource): Row[] {
-  const hellos = exchange.messages.filter(({ packet }) => packet.type === 'FOLLOWERINFO' || packet.type === 'OBSERVERINFO');
+  const hellos = exchange.messages.filter(isHello);
   const ends = [...hellos.map((each) => ({ ...each, node: each.from })), ...notesOfType(exchange, 'left-role')].sort(
     (a, b) => a.event - b.event,
   );
@@ -158,13 +136,19 @@ function departureRows(exchange: Exchange, { names }: ChartSource): Row[] {
   });
 }
 
-/** Returns the latest note that says how far the election has come. */
-function lastTurn({ notes }: Exchange, upTo: number): NotedEvent['note'] | undefined {
-  return notes.findLast(({ event, note }) => event <= upTo && ['election-started', 'quorum-agrees', 'elected'].includes(note.type))?.note;
+/** Returns the notes that say how far the election has come. What a process did ends with it. */
+function listTurns(exchange: Exchange, upTo: number): NotedEvent[] {
+  const exits = notesOfType(exchange, 'node-down').filter(({ event }) => event <= upTo);
+  return exchange.notes.filter(
+    ({ event, node, note }) =>
+      event <= upTo && TURNS.includes(note.type) && !exits.some((exit) => exit.node === node && exit.event > event),
+  );
 }
 
-function explainPause(exchange: Exchange, next: Row, { names }: ChartSource): string | null {
-  const turn = lastTurn(exchange, next.event - 1);
+function explainPause(exchange: Exchange, next: Row, { names, eventLog, ensemble }: ChartSource): string | null {
+  if (ensemble.servers.every(({ node }) => roleAt(eventLog.processes, node, next.event - 1) === 'down')) return WAIT_TEXT.allDown;
+
+  const turn = listTurns(exchange, next.event - 1).at(-1)?.note;
   if (turn?.type === 'election-started' || turn?.type === 'quorum-agrees') return WAIT_TEXT.votes;
 
   const isConnected = exchange.messages.some(({ event, packet }) => event < next.event && packet.type !== 'NOTIFICATION');
@@ -173,7 +157,7 @@ function explainPause(exchange: Exchange, next: Row, { names }: ChartSource): st
 }
 
 function describeWait(exchange: Exchange, { names, horizon }: ChartSource): string {
-  const last = lastTurn(exchange, horizon.event);
+  const last = listTurns(exchange, horizon.event).at(-1)?.note;
   if (last?.type === 'elected') return WAIT_TEXT.handshake(names.server(last.leader));
   return last?.type === 'quorum-agrees' ? WAIT_TEXT.finalize : WAIT_TEXT.votes;
 }
@@ -198,7 +182,7 @@ function headTakeover(cast: Cast, exchange: Exchange, end: Moment | undefined, {
   const account = { ...cast, rows: [...unnoticed, ...cast.rows], principals: previous === undefined ? [] : [previous.node] };
 
   const winner = cast.leader === undefined ? null : names.node(cast.leader);
-  if (end === undefined) return { ...account, ...JOIN_TITLES.electing(winner, fault?.text) };
+  if (end === undefined) return { ...account, ...JOIN_TITLES.electing(winner, fault?.text), isUndecided: true };
   if (winner === null || notesOfType(exchange, 'established').length === 0) return { ...account, ...JOIN_TITLES.calledOff };
   return { ...account, ...JOIN_TITLES.takeover(winner, old, end.at - (fault ?? exchange).at, fault?.text) };
 }
@@ -211,6 +195,6 @@ function headRejoin(cast: Cast, exchange: Exchange, end: Moment | undefined, { n
   const serving = notesOfType(exchange, 'serving')[0] ?? release;
   const leader = cast.leader === undefined ? null : names.node(cast.leader);
 
-  const outcome = serving === undefined ? JOIN_TITLES.notServing(end !== undefined) : JOIN_TITLES.serves(serving.at - exchange.at);
-  return { ...cast, ...JOIN_TITLES.rejoin(learner, leader, sync?.reason, outcome) };
+  const tookUs = serving === undefined ? null : serving.at - exchange.at;
+  return { ...cast, ...JOIN_TITLES.rejoin({ learner, leader, reason: sync?.reason, tookUs, isOver: end !== undefined }) };
 }

@@ -9,6 +9,7 @@ import type { Account } from './rows.ts';
 export interface ChartLine {
   readonly name: string;
   readonly nodes: readonly number[];
+  /** `down` and `paused` hold at the cursor, or at the chart's nearer end. */
   readonly role: 'leader' | 'server' | 'observer' | 'down' | 'paused' | 'client';
 }
 
@@ -35,13 +36,14 @@ export function chartLines({ rows, leader, principals }: Account, start: number,
   }
 
   const end = rows.at(-1)?.event ?? start;
+  const now = Math.max(start, Math.min(source.cursor.event, end));
   const hasRun = (node: number): boolean => eventLog.processes.servers.some((each) => each.node === node && each.event <= end);
   const servers = ensemble.servers.map(({ node }) => node).filter((node, i) => node === i || peers.has(node) || hasRun(node));
   const clients = [...peers.keys()].filter((node) => !servers.includes(node));
   const roleOf = (node: number): ChartLine['role'] => {
     if (clients.includes(node)) return 'client';
-    if ([start, end].every((event) => roleAt(eventLog.processes, node, event) === 'down')) return 'down';
-    if ([start, end].every((event) => isPaused(source, node, event))) return 'paused';
+    if (roleAt(eventLog.processes, node, now) === 'down') return 'down';
+    if (isPaused(source, node, now)) return 'paused';
     if (node === leader) return 'leader';
     return ensemble.servers.some((each) => each.node === node && each.learnerType === 'OBSERVER') ? 'observer' : 'server';
   };

@@ -1,15 +1,15 @@
 /** Divides a takeover or a rejoin into Zab's phases. Time that the result card doesn't count as its election gets a heading of its own. */
-import { PHASE_NAMES } from '../../text/sequence-rows.ts';
+import { PHASE_WORDS } from '../../text/sequence-rows.ts';
 import { timeSpanText } from '../../text/time.ts';
 import { outageSpans } from '../live/outage-parts.ts';
 import { entriesUpTo } from '../record/binary-search.ts';
 import type { ChartSource, Exchange, Moment } from './exchange.ts';
 import { isSyncHeader } from './handshake-rows.ts';
-import { makeRow, type Row } from './rows.ts';
+import { LONG_US, makeRow, type Row } from './rows.ts';
 
 interface PhaseChange {
   readonly at: number;
-  readonly phase: keyof typeof PHASE_NAMES;
+  readonly phase: keyof typeof PHASE_WORDS;
 }
 
 /** Puts a heading above the rows of each phase. The last one lasts until `end`. */
@@ -30,9 +30,31 @@ export function withPhases(rows: readonly Row[], exchange: Exchange, end: Moment
     const found = result.findIndex((row) => row.at > at || (row.at === at && row.kind === 'message'));
     const place = found === -1 ? result.length : found;
     const event = result[place]?.event ?? end.event;
-    result.splice(place, 0, makeRow('phase', { event, at }, [PHASE_NAMES[phase], timeSpanText(durationUs)], { durationUs }));
+    result.splice(place, 0, makeRow('phase', { event, at }, PHASE_WORDS[phase], { durationUs }));
   }
-  return result;
+
+  // The phases end when the leader serves, although a straggler may still be waiting.
+  const lateWait = result.find(({ kind, at }) => kind === 'wait' && at > end.at);
+  if (lateWait !== undefined) {
+    const durationUs = (result.at(-1) ?? lateWait).at - end.at;
+    result.splice(result.indexOf(lateWait), 0, makeRow('phase', { event: lateWait.event, at: end.at }, PHASE_WORDS.after, { durationUs }));
+  }
+  return trimWaits(result);
+}
+
+/** Servers wait side by side. A wait keeps only the time that no earlier wait or phase has, so a phase's waits never exceed its length. */
+function trimWaits(rows: readonly Row[]): Row[] {
+  let counted = 0;
+  return rows.flatMap((row) => {
+    if (row.kind === 'phase') counted = row.at;
+    if (row.kind !== 'wait') return row;
+
+    const durationUs = Math.min(row.durationUs, row.at - counted);
+    if (durationUs < Math.min(LONG_US, row.durationUs)) return [];
+
+    counted = row.at;
+    return { ...row, name: timeSpanText(durationUs), durationUs };
+  });
 }
 
 function protocolPhases({ at: start, notes, messages }: Exchange, end: Moment): PhaseChange[] {
@@ -47,6 +69,9 @@ function protocolPhases({ at: start, notes, messages }: Exchange, end: Moment): 
     } else if (entry.note.type === 'elected') {
       if (decided.size === 0) changes.push({ at, phase: 'discovery' });
       decided.add(entry.node);
+    } else if (entry.note.type === 'node-down') {
+      // An attempt ends with the last server that took part in it.
+      if (decided.delete(entry.node) && decided.size === 0) changes.push({ at, phase: 'again' });
     } else if (entry.note.type === 'election-started' && decided.has(entry.node)) {
       changes.push({ at, phase: 'again' });
       decided.clear();

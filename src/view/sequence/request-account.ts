@@ -55,7 +55,7 @@ export function requestAccount(exchange: Exchange, source: ChartSource): Account
   const cast = { rows, leader, principals: [exchange.node, ...messages.slice(0, expiry === null ? 1 : 0).map(({ to }) => to)] };
   if (expiry === null) return { ...cast, ...describeRequest(exchange, write, reply, source) };
 
-  const isDone = write === undefined || write.fate === 'committed' || write.fate === 'kept';
+  const isDone = notesOfType(exchange, 'local-session').length > 0 || write?.fate === 'committed' || write?.fate === 'kept';
   return { ...cast, title: REQUEST_TITLES.expiry(names.node(exchange.node), expiry.client, isDone), summary: expiry.summary };
 }
 
@@ -142,6 +142,8 @@ function diskRows(exchange: Exchange, write: Write | undefined, source: ChartSou
   });
 }
 
+const isProposalRead = (message: Message, event: number): boolean => message.packet.type === 'PROPOSAL' && isRead(message, event);
+
 /** `start` is where the rest of the chart begins. */
 function watchRows({ watches }: Exchange, start: Moment): Row[] {
   const requests = distinct(watches.map(({ setBy }) => setBy)).sort((a, b) => a.event - b.event);
@@ -173,6 +175,10 @@ function describeRequest(
   const { leader, txn, fate, rows } = write;
   const acks = messages.filter((each) => each.packet.type === 'ACK' && isRead(each, horizon.event)).length;
   const hasOwnAck = notesOfType(exchange, 'log-synced').some((each) => each.node === leader);
+  // A server that gets the write from the next leader logs it too.
+  const loggers = notesOfType(exchange, 'logged').filter(
+    ({ node: server, event }) => server === leader || messages.some((each) => each.to === server && isProposalRead(each, event)),
+  );
   return REQUEST_TITLES.write({
     client,
     leader: names.node(leader),
@@ -181,6 +187,9 @@ function describeRequest(
     acks: acks + Number(hasOwnAck),
     voters: fate === 'open' ? allVoters(serverContextOf(ensemble, leader)).length : 0,
     watchers: distinct(messages.flatMap(({ packet, to }) => (packet.type === 'EVENT' ? names.node(to) : []))),
+    loggers: distinct(loggers.map((each) => each.node))
+      .sort((a, b) => a - b)
+      .map(names.node),
     quorumUs: (rows[0]?.at ?? at) - at,
     replyUs,
   });

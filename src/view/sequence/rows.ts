@@ -25,6 +25,7 @@ export interface Account {
   readonly title: string;
   readonly summary: string;
   readonly rows: readonly Row[];
+  readonly isUndecided?: true;
   readonly leader: number | undefined;
   /** The other nodes that keep lines of their own in a large ensemble. */
   readonly principals: readonly number[];

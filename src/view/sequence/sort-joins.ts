@@ -57,9 +57,16 @@ export function sortJoinNote(sorter: JoinSorter, noted: NotedEvent, steps: reado
     case 'connect-refused':
       if (own !== undefined) joining.set(node, own);
       return own;
+    case 'epoch-acked':
     case 'sync-plan':
     case 'newleader-acked':
       return own;
+    case 'accepted-epoch':
+    case 'current-epoch':
+    case 'log-synced':
+    case 'truncated':
+    case 'snapshot-done':
+      return joining.has(node) ? own : undefined;
     default:
       return undefined;
   }

@@ -1,20 +1,22 @@
 /** Places an exchange's rows on its lines, as seen from the cursor. */
 import { FACT_TEXT, FATE_TEXT } from '../../text/sequence-rows.ts';
+import { timeSpanText } from '../../text/time.ts';
 import { roleAt } from '../facts/processes.ts';
 import { isRead, type Message } from '../record/transcript.ts';
-import { isSlow } from './delays.ts';
+import { describeDelay, isLate } from './delays.ts';
 import { exchangeUpTo, notesOfType, type ChartSource, type Exchange } from './exchange.ts';
 import { joinAccount } from './join-account.ts';
 import { chartLines, cutsAt, type ChartLine } from './lines.ts';
 import { requestAccount } from './request-account.ts';
-import { distinct, LONG_US, makeRow, type Row, type RowKind } from './rows.ts';
+import { distinct, makeRow, type Row, type RowKind } from './rows.ts';
+import { findRowAbove, listSaves, type Save } from './saves.ts';
 
 /**
  * flying: it hasn't arrived at the cursor.
- * slow: it arrives in a later row.
+ * late: it was lost or kept back, and arrives in a later row.
  * blocked, held: a partition or a rule keeps it back.
  */
-export type ArrowState = 'received' | 'flying' | 'slow' | 'blocked' | 'held' | 'lost';
+export type ArrowState = 'received' | 'flying' | 'late' | 'blocked' | 'held' | 'lost';
 
 /** `from` and `to` are lines. Between groups, it stands for many messages, and `sent` is the event of the first. */
 export interface ChartArrow {
@@ -22,6 +24,12 @@ export interface ChartArrow {
   readonly to: number;
   readonly sent: number;
   readonly state: ArrowState;
+}
+
+/** On a line that many servers share, it stands for the first of them. */
+export interface ChartSave extends Pick<Save, 'kind' | 'event' | 'value'> {
+  readonly line: number;
+  readonly isFuture: boolean;
 }
 
 export type LineState = 'up' | 'down' | 'logged' | 'applied';
@@ -34,9 +42,13 @@ export interface ChartRow {
   readonly detail: string;
   /** What went wrong with its messages; '' for nothing. */
   readonly trouble: string;
+  /** How long a phase or a slow message took; '' for other rows. */
+  readonly took: string;
   readonly durationUs: number;
   readonly tense: 'past' | 'current' | 'future';
   readonly arrows: readonly ChartArrow[];
+  /** What the servers saved between this row and the next, oldest first. */
+  readonly saves: readonly ChartSave[];
   /** The lines that have its sign, such as a clock. */
   readonly marked: readonly number[];
   /** Each line's state from this row on. */
@@ -49,10 +61,13 @@ export interface ChartRow {
 export interface SequenceChart {
   readonly kind: Exchange['kind'];
   readonly event: number;
+  readonly at: number;
   readonly title: string;
   readonly summary: string;
-  /** When it began, if it's no longer what is happening at the cursor. */
-  readonly pastAt: number | null;
+  /** Whether it's no longer what is happening at the cursor. */
+  readonly isPast: boolean;
+  /** Whether it's a takeover whose end isn't known, or isn't to be told yet. */
+  readonly isUndecided: boolean;
   readonly lines: readonly ChartLine[];
   readonly rows: readonly ChartRow[];
 }
@@ -68,7 +83,7 @@ const LINGER_US = 100_000;
 export function sequenceChart(whole: Exchange, source: ChartSource, unfolded: readonly string[]): SequenceChart {
   const { cursor, horizon } = source;
   const exchange = exchangeUpTo(whole, horizon.event);
-  const { kind, event } = exchange;
+  const { kind, event, at } = exchange;
   const account = kind === 'takeover' || kind === 'rejoin' ? joinAccount(exchange, source) : requestAccount(exchange, source);
   const lines = chartLines(account, event, source);
   const lineOf = new Map(lines.flatMap(({ nodes }, i) => nodes.map((node) => [node, i] as const)));
@@ -77,11 +92,12 @@ export function sequenceChart(whole: Exchange, source: ChartSource, unfolded: re
   const listed = clipRows(all, findCurrent(all, source));
   const current = findCurrent(listed, source);
   const isPast = account.rows.length > 0 && account.rows.every((row) => cursor.at - (row.messages.at(-1) ?? row).at > LINGER_US);
-  const statesAt = makeLineStates(exchange, lines, source);
+  const statesAt = makeLineStates(exchange, listed, lines, source);
+  const saves = placeSaves(listSaves(exchange, source), listed, lines, source);
 
   const rows = listed.map((row, i): ChartRow => {
     const reached = i === current && !isPast ? 'current' : 'past';
-    const states = statesAt(row, listed[i + 1]);
+    const states = statesAt(row, i);
     const marked = distinct(row.nodes.flatMap((node) => lineOf.get(node) ?? []));
     return {
       key: row.key,
@@ -93,13 +109,37 @@ export function sequenceChart(whole: Exchange, source: ChartSource, unfolded: re
       fold: row.fold,
       tense: i > current ? 'future' : reached,
       trouble: describeTrouble(row, source),
+      took: row.kind === 'phase' ? timeSpanText(row.durationUs) : describeDelay(row, source),
+      saves: saves.get(i) ?? [],
       arrows: placeArrows(row, lineOf, i > current ? horizon.event : cursor.event, source),
       marked: marked.filter((line) => row.kind !== 'wait' || states[line] !== 'down'),
       lines: states,
       barrier: findBarrier(lines, shownEvent(row), source),
     };
   });
-  return { kind, event, title: account.title, summary: account.summary, pastAt: isPast ? exchange.at : null, lines, rows };
+  const { title, summary, isUndecided = false } = account;
+  return { kind, event, at, title, summary, isPast, isUndecided, lines, rows };
+}
+
+/** Returns the saves below each row, by its index. A history that's saved in several steps has the last one's mark. */
+function placeSaves(
+  saves: readonly Save[],
+  rows: readonly Row[],
+  lines: readonly ChartLine[],
+  { cursor }: ChartSource,
+): Map<number, ChartSave[]> {
+  const placed = new Map<number, ChartSave[]>();
+  for (const [line, { nodes }] of lines.entries()) {
+    const first = saves.find(({ node }) => nodes.includes(node));
+    for (const save of saves.filter(({ node }) => node === first?.node)) {
+      const { kind, event, value } = save;
+      const index = findRowAbove(rows, save);
+      const earlier = placed.get(index) ?? [];
+      const isContinued = earlier.at(-1)?.line === line && earlier.at(-1)?.kind === kind;
+      placed.set(index, [...(isContinued ? earlier.slice(0, -1) : earlier), { kind, event, value, line, isFuture: event > cursor.event }]);
+    }
+  }
+  return new Map([...placed].map(([index, own]) => [index, own.sort((a, b) => a.event - b.event)]));
 }
 
 /** A latecomer's handshake unfolds by itself while the cursor is in it, because Story names its messages. */
@@ -140,7 +180,7 @@ function findCurrent(rows: readonly Row[], { cursor }: ChartSource): number {
 }
 
 function arrowState(message: Message, seenUpTo: number, source: ChartSource): ArrowState {
-  if (isSlow(message, source)) return 'slow';
+  if (isLate(message, source)) return 'late';
   if (isRead(message, source.horizon.event)) return isRead(message, seenUpTo) ? 'received' : 'flying';
 
   const packet = source.inFlight(message.event);
@@ -182,21 +222,22 @@ function describeTrouble({ messages }: Row, source: ChartSource): string {
   return [...fates, ...(isResent ? [FATE_TEXT.resent] : [])].join('; ');
 }
 
-/** A bar begins at the message that caused it, or at its arrival if it was slow, but only once the cursor has seen the server act. */
+/** A bar begins at the message that caused it, or at its arrival if it was late, but only once the cursor has seen the server act. */
 function makeLineStates(
   exchange: Exchange,
+  rows: readonly Row[],
   lines: readonly ChartLine[],
   source: ChartSource,
-): (row: Row, next: Row | undefined) => LineState[] {
+): (row: Row, index: number) => LineState[] {
   const { cursor, eventLog } = source;
   const startsOf = (type: 'logged' | 'delivered', carrier: RegExp): Map<number, number> => {
     const carriers = exchange.messages.filter(({ packet }) => carrier.test(packet.type));
     const ofLeader = type === 'logged' ? carriers[0] : notesOfType(exchange, 'committed')[0];
     const starts = new Map<number, number>();
-    for (const { node, event, at } of notesOfType(exchange, type)) {
+    for (const { node, event } of notesOfType(exchange, type)) {
       const message = carriers.find(({ to }) => to === node);
       const cause = message === undefined ? ofLeader : carriers.find(({ packet }) => packet.type === message.packet.type);
-      const isPrompt = cause !== undefined && at - cause.at < LONG_US;
+      const isPrompt = cause !== undefined && (message === undefined || !isLate(message, source));
       const isInChart = message === undefined ? carriers.every(({ from }) => from === node) : isRead(message, event);
       if (event <= cursor.event && isInChart && !starts.has(node)) starts.set(node, isPrompt ? cause.event : event);
     }
@@ -204,15 +245,17 @@ function makeLineStates(
   };
   const [logged, applied] = [startsOf('logged', /^(?:PROPOSAL|INFORM)/), startsOf('delivered', /^(?:COMMIT|INFORM)/)];
 
-  return (row, next) => {
-    const upTo = row.kind === 'wait' ? Math.max(row.event, (next?.event ?? Infinity) - 1) : row.event;
+  const quorumIndex = rows.findIndex(({ kind }) => kind === 'quorum');
+
+  return (row, index) => {
+    const upTo = row.kind === 'wait' ? Math.max(row.event, (rows[index + 1]?.event ?? Infinity) - 1) : row.event;
     return lines.map(({ nodes }) => {
       const hasBegun = (starts: ReadonlyMap<number, number>): boolean =>
         nodes.every((node) => starts.has(node) && (starts.get(node) ?? 0) <= upTo);
       const event = shownEvent(row);
       if (nodes.every((node) => node !== source.ensemble.outside?.node && roleAt(eventLog.processes, node, event) === 'down'))
         return 'down';
-      if (hasBegun(applied)) return 'applied';
+      if (hasBegun(applied) && index >= quorumIndex) return 'applied';
       return hasBegun(logged) ? 'logged' : 'up';
     });
   };

@@ -9,7 +9,6 @@ import { batchMessages, distinct, foldRows, makeRow, messageRow, sortRows, type 
 
 interface Ballot {
   readonly row: Row;
-  readonly from: number;
   readonly vote: Notification;
   /** Whether its sender had already announced it. */
   readonly isRepeat: boolean;
@@ -35,7 +34,7 @@ export function voteRows(exchange: Exchange, votes: readonly Message[], dividers
     if (ballots.length <= UNFOLDED_MAX && ballots.filter(({ isRepeat }) => isRepeat).length < 2) return ballots.map(({ row }) => row);
 
     const quorum = sorted[countUpToEvent(sorted, ballots[0].row.event)];
-    const winner = quorums.find(({ event }) => event === quorum?.event)?.note.vote.leader;
+    const winner = quorum?.kind === 'quorum' ? quorums.findLast(({ event }) => event <= quorum.event)?.note.vote.leader : undefined;
     const decisive = ballots.filter(({ vote, isRepeat }) => !isRepeat && vote.leader === winner);
     if (decisive.length > DECISIVE_MAX) return foldBallots(ballots, exchange, source);
 
@@ -55,21 +54,29 @@ function countVotes(votes: Readonly<Batch>, { ensemble }: ChartSource): Row {
   });
 }
 
-function listBallots(votes: readonly Message[], dividers: readonly Row[], { names }: ChartSource): Ballot[] {
-  const keyOf = ({ from, packet }: Message): string =>
-    packet.type === 'NOTIFICATION' ? `${from} ${packet.leader} ${packet.electionEpoch} ${packet.state}` : '';
-  const latest = new Map<number, Notification>();
+/** Only an identical vote from the same process is a repeat, and only a process's own earlier vote is what it switches from. */
+function listBallots(votes: readonly Message[], dividers: readonly Row[], { names, eventLog }: ChartSource): Ballot[] {
+  const exits = eventLog.processes.servers.filter(({ role }) => role === 'down');
+  const processOf = ({ from, event }: Message): string =>
+    `${from} ${exits.findLast((exit) => exit.node === from && exit.event < event)?.event}`;
+  const keyOf = (message: Message): string => {
+    const { packet: vote } = message;
+    return vote.type === 'NOTIFICATION'
+      ? [processOf(message), vote.leader, vote.peerEpoch, vote.zxid, vote.electionEpoch, vote.state].join()
+      : '';
+  };
+  const latest = new Map<string, Notification>();
   const seen = new Set<string>();
 
   return batchMessages(votes, dividers, keyOf).flatMap((batch) => {
-    const [{ from, packet: vote }] = batch;
+    const [{ packet: vote }] = batch;
     if (vote.type !== 'NOTIFICATION') return [];
 
     const isRepeat = seen.has(keyOf(batch[0]));
-    const row = messageRow(batch, voteWords(vote, isRepeat ? vote : latest.get(from), names));
+    const row = messageRow(batch, voteWords(vote, isRepeat ? vote : latest.get(processOf(batch[0])), names));
     seen.add(keyOf(batch[0]));
-    if (!isRepeat) latest.set(from, vote);
-    return { row, from, vote, isRepeat };
+    if (!isRepeat) latest.set(processOf(batch[0]), vote);
+    return { row, vote, isRepeat };
   });
 }
 

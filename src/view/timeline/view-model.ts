@@ -1,12 +1,13 @@
 /** The Timeline pane. The visible range is divided into cells of a few pixels, and a lane shows at most one thing of each kind per cell. */
 import type { Zxid } from '../../base/zxid.ts';
 import { STUCK_US } from '../../measurements/outages.ts';
+import type { Stall } from '../live/requests.ts';
 import { outagesSince } from '../live/stalls.ts';
 import { groupByKey } from '../logs/collapse.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { ongoingFaults, type FaultEvent, type LaneMark, type OngoingFault } from '../record/lane-history.ts';
 import { firstIndexBeyond } from '../record/binary-search.ts';
-import { latestResults } from '../live/fault-results.ts';
+import { latestResults, type FaultResult } from '../live/fault-results.ts';
 import { defaultRange, WINDOW_US, roundTickInterval, wholeRange, type AxisRange } from './axis.ts';
 import { requestMarks, type RequestMark } from './request-marks.ts';
 import { applicationLanes, type ApplicationLane, type ApplicationSpan } from './application-lanes.ts';
@@ -71,7 +72,7 @@ export interface TimelineViewModel extends AxisRange {
   /** Null if no client has made a request. */
   readonly requests: readonly RequestMark[] | null;
   /** Stretches of a second or more in which writes waited and none was answered. */
-  readonly stalls: readonly (AxisRange & { readonly hasResumed: boolean })[];
+  readonly stalls: readonly StallSpan[];
   /** Each span lists the network faults that are active throughout it. */
   readonly network: readonly (AxisRange & { readonly faults: readonly OngoingFault[] })[];
   /** The same, including the faults of servers, for when those have no lanes. */
@@ -87,6 +88,12 @@ const TICK_CELLS = 24;
 const MARK_CELLS = 6;
 const REQUEST_CELLS = 2;
 const GROUP_MAX = 15;
+
+export interface StallSpan extends AxisRange {
+  readonly hasResumed: boolean;
+  /** Whether it's a card's time in which no write was possible. */
+  readonly isDowntime: boolean;
+}
 
 interface Window extends AxisRange {
   readonly length: number;
@@ -116,7 +123,7 @@ export function timelineViewModel(
   const phases = new Map(groupByKey(eventLog.processes.servers, ({ node }) => String(node)).map((own) => [own[0].node, own]));
   const stalls = outagesSince(eventLog, from, events, length)
     .filter((stall) => stall.from < to && stall.to - stall.from >= Math.max(STUCK_US, cellUs))
-    .map((stall) => ({ from: stall.from, to: stall.to, hasResumed: stall.hasResumed }));
+    .map((stall) => asOnCard(stall, hasPrograms(ensemble) ? [] : latestResults(eventLog.live.faults, events, RESULTS_MAX)));
   const laneWindow = { from, to, length, slotUs: REQUEST_CELLS * cellUs };
   const requests = history.requests.length === 0 ? null : requestMarks(history.requests, range, laneWindow.slotUs, length, stalls, pinned);
   return {
@@ -142,6 +149,12 @@ export function timelineViewModel(
     faultEvents: faultEventsIn(eventLog.lanes.faultEvents, window),
     violations: violations.map((violation) => ({ ...violation, at: timeOf(violation.event) })),
   };
+}
+
+/** An outage has one length, so a stall gives way to the downtime that its card reports. */
+function asOnCard({ from, to, hasResumed }: Stall, results: readonly FaultResult[]): StallSpan {
+  const downtime = results.find((result) => result.downtime !== null && result.downtime.from < to && from < result.downtime.to)?.downtime;
+  return { from, to, ...downtime, hasResumed, isDowntime: downtime !== undefined };
 }
 
 function stallSpans({ live }: EventLog, ensemble: Ensemble, stalls: TimelineViewModel['stalls']): ApplicationSpan[] {

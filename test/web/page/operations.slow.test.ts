@@ -63,9 +63,9 @@ test('Pause takes effect at once, and a quick second press of Space pauses again
   expect(page.getState()).toMatchObject({ playback: { kind: 'paused' }, clicks: [{ line: '{"kill":"s1"}' }] });
 });
 
-test('an exchange that was clicked in Messages outlives a jump, but not its run', async () => {
+test('an exchange that was clicked in a chart outlives a jump, but not its run', async () => {
   const page = await openPage(SCRIPT, SLOW);
-  const clicked = { begun: 10, seen: 420 };
+  const clicked = { begun: 10, first: 10, seen: 420, events: [10] };
   page.update((draft) => void (draft.pinnedExchange = clicked));
   page.goTo(20);
   await page.settle();

@@ -2,10 +2,16 @@
 import { Suspense, useState, type ReactElement, type ReactNode } from 'react';
 import { Loading } from './Loading.tsx';
 
-export function Disclosure({ title, children }: { readonly title: string; readonly children: ReactNode }): ReactElement {
-  const [isOpen, setOpen] = useState(false);
+interface Props {
+  readonly title: string;
+  readonly startsOpen?: boolean;
+  readonly children: ReactNode;
+}
+
+export function Disclosure({ title, startsOpen = false, children }: Props): ReactElement {
+  const [isOpen, setOpen] = useState(startsOpen);
   return (
-    <details className="ui-disclosure" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+    <details className="ui-disclosure" open={startsOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>{title}</summary>
       {isOpen && <Suspense fallback={<Loading />}>{children}</Suspense>}
     </details>

@@ -1,6 +1,6 @@
 /** Compares two runs: a bug and its fix, two branches, two seeds, or a link and this version. Both are shown at the cursor's time. */
 import { useEffect, useState, type ReactElement, type ReactNode } from 'react';
-import type { FirstViolation, CompareViewModel } from '../../../src/view/compare/compare.ts';
+import type { FirstViolation } from '../../../src/view/compare/compare.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { EnsembleScene } from '../../panes/ensemble/Scene.tsx';
 import { goTo } from '../../run/controller.ts';
@@ -18,7 +18,8 @@ import type { ViolationMark } from '../../../src/explain/steps/explanation.ts';
 import type { FaultResult } from '../../../src/view/live/fault-results.ts';
 import type { StageViewModel } from '../../../src/view/stage/stage.ts';
 import { ApplicationScene } from '../../panes/ensemble/application/ApplicationScene.tsx';
-import { ResultFigures, ResultHeadline } from '../../panes/result/ResultFigures.tsx';
+import type { Comparison as Compared } from '../../worker/compare.ts';
+import { outageUs, ResultFigures, ResultHeadline } from '../../panes/result/ResultFigures.tsx';
 
 export function ComparePage(): ReactElement {
   const isSought = useStore((state) => state.decisive === 'sought');
@@ -75,7 +76,8 @@ function Comparison({ place, since }: { readonly place: number; readonly since: 
   const path = useStore(({ stage }) => stage.subject?.servers[0]?.znode?.path ?? null);
   const viewModel = useQuery('compare', { branch: place, since, keepsActions, path }, { dependsOn: `${head} ${reached}` }) ?? null;
   if (viewModel === null) return null;
-  if ((viewModel.behind ?? 0) !== reached) setReached(viewModel.behind ?? 0);
+  const progress = (viewModel.behind ?? 0) + (typeof viewModel.scripts === 'number' ? viewModel.scripts : 0);
+  if (progress !== reached) setReached(progress);
   const [mine, whole] = comparedRunTitles(branches, active, place, run);
   const titles = [mine, since === null ? whole : COMPARE_TEXT.fixedLater] as const;
   const { headline, until, behind, laterActions, isSealed = false } = viewModel;
@@ -108,19 +110,23 @@ function SideBySideScenes({
   viewModel,
   titles: [mine, theirs],
 }: {
-  readonly viewModel: CompareViewModel;
+  readonly viewModel: Compared;
   readonly titles: readonly [string, string];
 }): ReactElement {
   const stage = useStore((state) => state.stage);
   const marks = useStore(visibleMarks);
-  const { headline, broken, results } = viewModel;
+  const { headline, broken, results, scripts } = viewModel;
+  const verdicts = typeof scripts === 'number' ? null : scripts;
+  const scaleUs = Math.max(outageUs(results.mine), outageUs(results.theirs));
   return (
     <div className="compare-sides">
       <Side
         title={mine}
         answer={headline?.mine ?? ''}
         broken={broken.mine}
+        isFailing={verdicts?.mine.isOk === false}
         result={results.mine}
+        scaleUs={scaleUs}
         stage={viewModel.myStage ?? stage}
         marks={marks}
       />
@@ -128,7 +134,9 @@ function SideBySideScenes({
         title={theirs}
         answer={headline?.theirs ?? ''}
         broken={broken.theirs}
+        isFailing={verdicts?.theirs.isOk === false}
         result={results.theirs}
+        scaleUs={scaleUs}
         stage={viewModel.stage}
         marks={[]}
       />
@@ -140,20 +148,23 @@ interface SideProps {
   readonly title: string;
   readonly answer: string;
   readonly broken: FirstViolation | null;
+  readonly isFailing: boolean;
   readonly result: FaultResult | null;
+  readonly scaleUs: number;
   readonly stage: StageViewModel;
   readonly marks: readonly ViolationMark[];
 }
 
-function Side({ title, answer, broken, result, stage, marks }: SideProps): ReactElement {
+function Side({ title, answer, broken, isFailing, result, scaleUs, stage, marks }: SideProps): ReactElement {
+  const unviolated = isFailing ? COMPARE_TEXT.fails : COMPARE_TEXT.held;
   const scene = { stage, marks, time: useStore((state) => state.cursor.time) };
   return (
     <section aria-label={title}>
       <div className="compare-side-head">
         <h3>{title}</h3>
         <p className="serif gap">{answer}</p>
-        <span className={broken === null ? 'tag' : 'tag bad'} title={broken?.statement}>
-          {broken === null ? COMPARE_TEXT.held : COMPARE_TEXT.violated(broken)}
+        <span className={broken === null && !isFailing ? 'tag' : 'tag bad'} title={broken?.statement}>
+          {broken === null ? unviolated : COMPARE_TEXT.violated(broken)}
         </span>
       </div>
       <div className="compare-stage">
@@ -164,7 +175,7 @@ function Side({ title, answer, broken, result, stage, marks }: SideProps): React
           <div className="result-card">
             <div className="result-body">
               <ResultHeadline result={result} violated={broken?.property ?? null} />
-              <ResultFigures result={result} />
+              <ResultFigures result={result} scaleUs={scaleUs} />
             </div>
           </div>
         </div>

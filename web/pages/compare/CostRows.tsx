@@ -1,9 +1,10 @@
-/** The rows that begin a comparison: the figures of both runs' result cards. */
+/** The rows that begin a comparison: which run passes its script, and the figures of both runs' result cards. */
 import type { ReactElement, ReactNode } from 'react';
 import { formatCount } from '../../../src/base/english.ts';
 import type { ComparedCosts, RunCost } from '../../../src/view/compare/costs.ts';
 import { COST_TEXT } from '../../text/compare.ts';
 import { impactText } from '../../text/fault-result.ts';
+import type { ScriptVerdict, ScriptVerdicts } from '../../worker/compare-scripts.ts';
 
 interface CostRow {
   readonly label: string;
@@ -13,12 +14,21 @@ interface CostRow {
 
 const CARDS_MAX = 3;
 
+export function listScriptRows(scripts: ScriptVerdicts): CostRow[] {
+  if (scripts === null || typeof scripts === 'number') return [];
+
+  const cell = (verdict: ScriptVerdict): ReactNode => (
+    <b className={verdict.isOk ? '' : 'error'}>{COST_TEXT.verdict(verdict.isOk, verdict.failed)}</b>
+  );
+  return [{ label: COST_TEXT.script, mine: cell(scripts.mine), theirs: cell(scripts.theirs) }];
+}
+
 export function listCostRows({ mine, theirs }: ComparedCosts): CostRow[] {
   const row = (label: string, cell: (cost: RunCost) => ReactNode): CostRow => ({ label, mine: cell(mine), theirs: cell(theirs) });
   const outcomes = mine.writes === null && theirs.writes === null ? [] : (['failed', 'unknown'] as const);
 
   return [
-    row(COST_TEXT.result, ({ cards }) => <Impacts cards={cards} />),
+    row(COST_TEXT.result, (cost) => <Impacts {...cost} />),
     ...outcomes.map((outcome) =>
       row(COST_TEXT[outcome], ({ writes }) => (writes === null ? COST_TEXT.noFigure : <b>{formatCount(writes[outcome])}</b>)),
     ),
@@ -26,8 +36,8 @@ export function listCostRows({ mine, theirs }: ComparedCosts): CostRow[] {
   ];
 }
 
-function Impacts({ cards }: Pick<RunCost, 'cards'>): ReactElement {
-  if (cards.length === 0) return <p className="muted">{COST_TEXT.noCard}</p>;
+function Impacts({ cards, hasFault }: RunCost): ReactElement {
+  if (cards.length === 0) return <p className="muted">{hasFault ? COST_TEXT.noCard : COST_TEXT.noFault}</p>;
 
   return (
     <>

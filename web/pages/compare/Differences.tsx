@@ -1,15 +1,16 @@
 /** Tables of what differs between two runs: their cost and first consequences, all later events, and the servers' state and logs at the cursor. */
 import { useState, type ReactElement, type ReactNode } from 'react';
-import type { CompareViewModel, LogStorage } from '../../../src/view/compare/compare.ts';
+import type { LogStorage } from '../../../src/view/compare/compare.ts';
 import type { EventRow } from '../../../src/view/timeline/event-row.ts';
 import { shortTimeText } from '../../../src/text/time.ts';
 import { SegmentedControl } from '../../browser/ui/Segmented.tsx';
 import { goTo, goToTime } from '../../run/controller.ts';
 import { COMPARE_TEXT, LOG_STORAGE_LABELS } from '../../text/compare.ts';
-import { listCostRows } from './CostRows.tsx';
+import type { Comparison } from '../../worker/compare.ts';
+import { listCostRows, listScriptRows } from './CostRows.tsx';
 
 interface Props {
-  readonly viewModel: CompareViewModel;
+  readonly viewModel: Comparison;
   readonly titles: readonly [mine: string, theirs: string];
 }
 
@@ -80,8 +81,9 @@ export function RunDifferences({ viewModel, titles }: Props): ReactElement {
 
 const sentence = (row: EventRow | null): string => (row === null ? '' : `${row.subject} ${row.text}`);
 
-const ROWS_BY_VIEW: Readonly<Record<View, (viewModel: CompareViewModel) => readonly Row[]>> = {
-  first: ({ costs, followed }) => [
+const ROWS_BY_VIEW: Readonly<Record<View, (viewModel: Comparison) => readonly Row[]>> = {
+  first: ({ scripts, costs, followed }) => [
+    ...listScriptRows(scripts),
     ...(costs === null ? [] : listCostRows(costs)),
     ...followed.map(({ subject, event, at, mine, theirs }) => ({
       label: subject,

@@ -11,13 +11,17 @@ import { useStore } from '../../store/store.ts';
 import * as words from '../../text/election.ts';
 import { classNames } from '../ensemble/scene/context.tsx';
 import { tallyVotes } from '../ensemble/lookups.ts';
-import { JumpButtons, Phases } from './Phases.tsx';
+import { SkipToResult } from './SkipToResult.tsx';
 import { VoteComparisonTable } from './VoteComparisonTable.tsx';
 import './election.css';
 
 const { ELECTION_TEXT, ZAB_PHASES } = words;
 
-const pickedServer = ({ selection }: State): number => (selection.kind === 'server' ? selection.node : -1);
+/** The selected server, or the one that sent the selected vote. */
+function pickedServer({ selection, stage }: State): number {
+  if (selection.kind !== 'message') return selection.kind === 'server' ? selection.node : -1;
+  return stage.messages.find(({ link, direction }) => link === selection.link && direction === selection.direction)?.from ?? -1;
+}
 
 export function ElectionPane(): ReactElement {
   const stage = useStore((state) => state.stage);
@@ -31,30 +35,19 @@ export function ElectionPane(): ReactElement {
   return (
     <div className="election">
       <div className="election-block">
-        <Phases current={phase.id} />
-        <JumpButtons />
-        <p>{phase.text}</p>
+        <p>
+          <b>{phase.name}.</b> {phase.text}
+        </p>
+        <SkipToResult />
       </div>
       <div className="election-block">
         <h3 className="election-title">{shown === undefined ? headline(ballots, picked, leader) : words.voteComparisonTitle(shown)}</h3>
         <p>{ELECTION_TEXT.rule}</p>
         {shown !== undefined && <VoteComparisonTable comparison={shown} />}
       </div>
-      <Votes />
-    </div>
-  );
-}
-
-/** What each server has counted, and every comparison that led there. */
-export function Votes(): ReactElement {
-  const stage = useStore((state) => state.stage);
-  const picked = useStore(pickedServer);
-  const { ballots, comparisons } = stage.election;
-  return (
-    <>
       {ballots.length > 0 && <Ballots stage={stage} picked={picked} />}
       {comparisons.length > 0 && <History comparisons={comparisons} />}
-    </>
+    </div>
   );
 }
 

@@ -1,15 +1,17 @@
 /** The inspector: shows whatever is selected in any pane, or else the step or event at the cursor. */
-import { lazy, type ReactElement } from 'react';
+import { lazy, useState, type ReactElement } from 'react';
 import type { Selection } from '../../../src/view/inspector/selection.ts';
 import { Disclosure } from '../../browser/ui/Disclosure.tsx';
 import { Loading } from '../../browser/ui/Loading.tsx';
 import { setSelection } from '../../run/select.ts';
 import { useQuery } from '../../run/use-query.ts';
 import { isRunPlaying } from '../../store/playback.ts';
-import { useStore } from '../../store/store.ts';
+import { getState, useStore } from '../../store/store.ts';
 import './inspect.css';
 import { INSPECT_TEXT } from '../../text/inspect.ts';
+import { PANE_TITLES } from '../../text/page.ts';
 import type { InspectRequest } from '../../worker/inspect.ts';
+import { chartedRow } from '../story/contents.ts';
 import { ZnodeCard } from './ZnodeCard.tsx';
 import { EventView } from './EventView.tsx';
 import { DetailsView } from './DetailsView.tsx';
@@ -18,6 +20,7 @@ import { useUnstartedClients } from '../../store/unstarted-clients.ts';
 
 const Protocol = lazy(async () => ({ default: (await import('../protocol/ProtocolPane.tsx')).ProtocolPane }));
 const Election = lazy(async () => ({ default: (await import('../election/ElectionPane.tsx')).ElectionPane }));
+const CursorChart = lazy(async () => ({ default: (await import('../messages/SequenceView.tsx')).CursorChart }));
 const ClientConsole = lazy(async () => ({ default: (await import('../console/ConsolePane.tsx')).ClientConsole }));
 
 export function InspectPane(): ReactElement {
@@ -42,6 +45,7 @@ function Inspection({ selection }: Pick<InspectRequest, 'selection'>): ReactElem
     <div className="inspector">
       <SubjectPicker selection={selection} shownEvent={found?.kind === 'event' ? found.event.event : null} />
       <Topic selection={selection} />
+      <Exchange selection={selection} />
       {found === undefined && <Loading />}
       {found === null && <p className="muted">{selection.kind === 'event' ? INSPECT_TEXT.notBegun : INSPECT_TEXT.gone}</p>}
       {found && (found.kind === 'event' ? <EventView {...found} /> : <DetailsView details={found.details} />)}
@@ -73,6 +77,26 @@ function Topic({ selection }: Pick<InspectRequest, 'selection'>): ReactElement |
     <Disclosure key="console" title={INSPECT_TEXT.console}>
       <ClientConsole node={selection.node} />
     </Disclosure>
+  );
+}
+
+/** The chart of a selected write or of the event's exchange, and the comparison behind a vote. */
+function Exchange({ selection: { kind } }: Pick<InspectRequest, 'selection'>): ReactElement {
+  const [isInStory] = useState(() => chartedRow(getState()) > 0);
+  const isVoting = useStore(({ stage }) => stage.election.comparisons.some(({ isCurrent }) => isCurrent));
+  return (
+    <>
+      {(kind === 'event' || kind === 'message') && isVoting && (
+        <Disclosure key={kind} title={INSPECT_TEXT.election} startsOpen={kind === 'message'}>
+          <Election />
+        </Disclosure>
+      )}
+      {(kind === 'event' || kind === 'zxid') && (
+        <Disclosure title={PANE_TITLES.messages} startsOpen={!isInStory || kind === 'zxid'}>
+          <CursorChart inside="inspect" />
+        </Disclosure>
+      )}
+    </>
   );
 }
 

@@ -14,6 +14,7 @@ import type { HoveredObject } from './geometry.ts';
 import { DiagramToolbar } from './Toolbar.tsx';
 import { useRunView } from './use-run-view.ts';
 import { useUnstartedClients } from '../../store/unstarted-clients.ts';
+import './messages.css';
 
 const OPEN_RUN: DiagramSource = {
   async ask(request) {
@@ -47,7 +48,7 @@ export function AllMessagesView(): ReactElement {
     setFound(null);
   }, []);
   return (
-    <>
+    <div className="messages-tab">
       <DiagramToolbar chart={chart} isAway={isAway} names={names} />
       {run !== null && (
         <SpaceTimeDiagram
@@ -65,6 +66,6 @@ export function AllMessagesView(): ReactElement {
         />
       )}
       <DescriptionLine description={viewModel === null || found === null ? here : describeHovered(viewModel, found, names)} />
-    </>
+    </div>
   );
 }

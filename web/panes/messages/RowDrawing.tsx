@@ -1,6 +1,7 @@
 /** One row's slice of the chart: its piece of each line, and its arrows or signs. It stretches to the height of the row's words. */
 import type { ReactElement } from 'react';
 import type { ChartArrow, ChartRow, LineState } from '../../../src/view/sequence/view-model.ts';
+import { SAVE_LETTERS } from '../../text/messages.ts';
 import type { SequenceLayout } from './sequence-layout.ts';
 
 interface Props {
@@ -11,10 +12,11 @@ interface Props {
 }
 
 const BAR = 3.5;
+const SAVE_WIDTH = 13;
 const isBar = (state: LineState | undefined): boolean => state === 'logged' || state === 'applied';
 
 export function RowDrawing({ row, above, layout }: Props): ReactElement {
-  const { kind, lines, arrows, marked, barrier } = row;
+  const { kind, lines, arrows, marked, barrier, saves } = row;
   const { x, width } = layout;
   const longestFirst = arrows.toSorted((a, b) => Math.abs(b.to - b.from) - Math.abs(a.to - a.from));
   return (
@@ -35,6 +37,15 @@ export function RowDrawing({ row, above, layout }: Props): ReactElement {
           {kind !== 'quorum' && marked.map((line) => <Sign key={line} kind={kind} x={x(line)} />)}
         </svg>
       </svg>
+      {saves.map((save) => {
+        const own = saves.filter(({ line }) => line === save.line);
+        const left = x(save.line) + (own.indexOf(save) - own.length / 2) * SAVE_WIDTH;
+        return (
+          <b key={save.event} className="sequence-save" style={{ left }} data-future={save.isFuture || undefined}>
+            {SAVE_LETTERS[save.kind]}
+          </b>
+        );
+      })}
     </span>
   );
 }
@@ -64,7 +75,7 @@ function Arrow({ arrow: { from, to, state }, row, layout }: Omit<Props, 'above'>
   const side = Math.sign(to - from);
   const start = layout.x(from);
   const isStopped = state === 'blocked' || state === 'held' || state === 'lost';
-  const hitsBarrier = (isStopped || state === 'slow') && Math.min(from, to) < row.barrier && row.barrier <= Math.max(from, to);
+  const hitsBarrier = (isStopped || state === 'late') && Math.min(from, to) < row.barrier && row.barrier <= Math.max(from, to);
   const clearance = isBar(row.lines[to]) ? BAR + 1 : 2;
   const tip = hitsBarrier ? barrierX(layout, row.barrier) - side * 4 : layout.x(to) - side * (isStopped ? 11 : clearance);
   const hasHead = !isStopped && !hitsBarrier;

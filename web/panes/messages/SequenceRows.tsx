@@ -1,6 +1,9 @@
 /** A sequence chart's rows, as a tree with one tab stop. Going to a row moves the cursor. */
 import { useEffect, useId, useRef, useState, type KeyboardEvent, type ReactElement } from 'react';
+import { listFinishedPhases } from '../../../src/view/sequence/folded-phases.ts';
 import type { ChartRow, SequenceChart } from '../../../src/view/sequence/view-model.ts';
+import { useFittingLevel } from '../../browser/use-fitting-level.ts';
+import { useSize } from '../../browser/use-size.ts';
 import { routeText, SEQUENCE_TEXT } from '../../text/messages.ts';
 import { RowDrawing } from './RowDrawing.tsx';
 import type { SequenceLayout } from './sequence-layout.ts';
@@ -23,8 +26,13 @@ export function SequenceRows({ chart: { rows, lines, event }, layout, onGo, onTo
   const chosenIndex = rows.findIndex(({ key }) => key === chosen);
   const active = chosenIndex === -1 ? Math.max(0, current) : chosenIndex;
 
+  // A click on a folded phase goes there, which unfolds it.
+  const finished = listFinishedPhases(rows);
+  const content = [event, rows.length, finished.length, layout.width, useSize(list).width, innerHeight].join();
+  const folded = finished.slice(0, useFittingLevel(list, content, finished.length));
+
   // Another exchange needs scrolling too, even if its current row has the same index.
-  useEffect(() => reveal(list.current, Math.max(0, current)), [current, event]); // oxlint-disable-line react/exhaustive-effect-dependencies
+  useEffect(() => reveal(list.current, Math.max(0, current)), [current, event, folded.length]); // oxlint-disable-line react/exhaustive-effect-dependencies
 
   const go = (row: ChartRow): void => {
     setChosen(row.key);
@@ -59,6 +67,8 @@ export function SequenceRows({ chart: { rows, lines, event }, layout, onGo, onTo
             id={`${id}-${i}`}
             row={row}
             isActive={i === active}
+            isHidden={folded.some(({ from, to }) => from < i && i < to)}
+            gist={folded.find(({ from }) => from === i)?.gist}
             onGo={go}
             onToggle={onToggle}
             route={routeText(row, lines)}
@@ -66,17 +76,8 @@ export function SequenceRows({ chart: { rows, lines, event }, layout, onGo, onTo
             <RowDrawing row={row} above={(rows[i - 1] ?? row).lines} layout={layout} />
           </RowItem>
         ))}
-        {rows.some((row) => row.lines.includes('logged') || row.lines.includes('applied')) && <BarKey />}
       </div>
     </div>
-  );
-}
-
-function BarKey(): ReactElement {
-  return (
-    <p className="sequence-key" aria-hidden="true">
-      <i /> {SEQUENCE_TEXT.logged} <i data-state="applied" /> {SEQUENCE_TEXT.applied}
-    </p>
   );
 }
 
@@ -85,12 +86,15 @@ interface RowProps extends Pick<Props, 'onToggle'> {
   readonly row: ChartRow;
   readonly route: string;
   readonly isActive: boolean;
+  readonly isHidden: boolean;
+  /** Set for the heading of a folded phase. */
+  readonly gist: string | undefined;
   readonly onGo: (row: ChartRow) => void;
   readonly children: ReactElement;
 }
 
-function RowItem({ id, row, route, isActive, onGo, onToggle, children }: RowProps): ReactElement {
-  const { key, kind, tense, fold, name, detail, trouble } = row;
+function RowItem({ id, row, route, isActive, isHidden, gist, onGo, onToggle, children }: RowProps): ReactElement {
+  const { key, kind, tense, fold, name, detail, trouble, took } = row;
   return (
     // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/interactive-supports-focus -- The tree has the focus and the keys.
     <div
@@ -101,6 +105,7 @@ function RowItem({ id, row, route, isActive, onGo, onToggle, children }: RowProp
       aria-level={fold === 'part' ? 2 : 1}
       aria-selected={tense === 'current'}
       aria-expanded={canFold(row) ? fold === 'unfolded' : undefined}
+      data-hidden={isHidden || undefined}
       data-row={kind}
       data-tense={tense}
       data-active={isActive || undefined}
@@ -112,8 +117,10 @@ function RowItem({ id, row, route, isActive, onGo, onToggle, children }: RowProp
           {name}
           {canFold(row) && <i aria-hidden="true">›</i>}
         </b>{' '}
+        {gist !== undefined && <span className="sequence-gist">› {gist} </span>}
         <span>{detail}</span> {trouble !== '' && <em>{trouble}</em>}
       </span>
+      {took !== '' && <small className="sequence-took"> {took}</small>}
     </div>
   );
 }

@@ -62,31 +62,8 @@ export function DiagramToolbar({ chart, isAway, names }: Props): ReactElement {
           <MenuItem label={SPACE_TIME_TEXT.save} onAction={() => void save()} />
         </Menu>
       </MenuTrigger>
-      <WholeRunToggle />
     </PaneControls>
   );
-}
-
-let isToggling = false;
-
-/** Switches between one exchange and all messages. Each view has its own button, so the focus has to follow. */
-export function WholeRunToggle(): ReactElement {
-  const showsAll = useStore((state) => state.spaceTime.showsAll);
-  const toggle = (): void => {
-    isToggling = true;
-    updateSpaceTimeView({ showsAll: !showsAll });
-  };
-  return (
-    <button type="button" className="btn" ref={takeFocus} aria-pressed={showsAll} onClick={toggle}>
-      {SPACE_TIME_TEXT.wholeRun}
-    </button>
-  );
-}
-
-function takeFocus(button: HTMLButtonElement | null): void {
-  if (button === null || !isToggling) return;
-  isToggling = false;
-  button.focus();
 }
 
 async function save(): Promise<void> {

@@ -3,6 +3,8 @@ import type { ReactElement } from 'react';
 import { formatCount } from '../../../src/base/english.ts';
 import type { RequestReport, RequestTotals } from '../../../src/view/live/request-totals.ts';
 import { OutcomeMark } from '../../browser/ui/OutcomeMark.tsx';
+import { useStore } from '../../store/store.ts';
+import { measuredText } from '../../text/fault-result.ts';
 import { latencyCell, formatOutage, REQUEST_METRICS_TEXT as TEXT, summarizeRequests, type RequestKind } from '../../text/metrics.ts';
 
 const OUTCOMES = ['confirmed', 'failed', 'unknown', 'lost'] as const;
@@ -11,6 +13,7 @@ const DURATIONS = ['p50', 'p99', 'outageUs'] as const;
 export function RequestTable({ report, kind }: { readonly report: RequestReport; readonly kind: RequestKind }): ReactElement {
   const { whole, faultless, faults, earlierFaults } = report;
   const outcomes = OUTCOMES.filter((outcome) => outcome !== 'lost' || report.canDetectLoss || whole.lost > 0);
+  const measured = useStore(({ live }) => live.results.slice(-1).map(measuredText).join());
   const [before, figure, after] = summarizeRequests(report, kind);
   return (
     <div className="metrics-report">
@@ -21,7 +24,7 @@ export function RequestTable({ report, kind }: { readonly report: RequestReport;
           {after}
         </p>
         <p className="small muted">
-          {TEXT.method(kind)} {earlierFaults > 0 && TEXT.earlier(earlierFaults)}
+          {TEXT.method(kind)} {measured} {earlierFaults > 0 && TEXT.earlier(earlierFaults)}
         </p>
       </div>
       <table>

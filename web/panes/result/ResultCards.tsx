@@ -97,7 +97,7 @@ function CardWithCauses({ result }: { readonly result: FaultResult }): ReactElem
 
 interface CardProps {
   readonly result: FaultResult;
-  /** The answer to Why?, which takes the place of the figures: null while it's being worked out, and undefined if nobody asked. */
+  /** The answer to Why?: null while it's being worked out, and undefined if nobody asked. */
   readonly why: ResultExplanation | null | undefined;
   readonly onWhy: () => void;
   readonly children?: ReactNode;
@@ -109,13 +109,13 @@ export function ResultCard({ result, why, onWhy, children }: CardProps): ReactEl
   const canUndo = result.faults[0].isClick;
   const canHunt = useStore(({ invariants }) => invariants.first === null);
   return (
-    <section className="result-card" aria-label={RESULT_TEXT.title}>
+    <section className="result-card" aria-label={RESULT_TEXT.title} data-running={result.isRunning || undefined}>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- The keyboard has to scroll it. */}
       <section className="result-body" tabIndex={0} aria-label={RESULT_TEXT.figures}>
         <ResultHeadline result={result} violated={violated} />
-        {why === undefined && <ResultFigures result={result} onElection={() => void showTakeover(result.faults[0].event)} />}
         {why === null && <output className="muted">{RESULT_TEXT.tracing}</output>}
         {why?.replays && <Replays report={why.replays} />}
+        <ResultFigures result={result} onElection={() => void showTakeover(result.faults[0].event)} />
         {children}
         <MoreBelow />
       </section>

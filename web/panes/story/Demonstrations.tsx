@@ -48,7 +48,7 @@ export function DemonstrationOffer(): ReactElement | null {
 
 export function DemonstrationMenu(): ReactElement | null {
   const isOffered = useStore((state) => canOffer(state) && isAmongDemonstrations(state) && !hasRoomForOffer(state));
-  return isOffered ? <Choices label={STORY_TEXT.demonstrations} /> : null;
+  return isOffered ? <Choices label={STORY_TEXT.demonstrations} className="story-detail" /> : null;
 }
 
 /** A phone's first screen has no room for Story, so it offers the demonstrations above the picture. */
@@ -59,7 +59,7 @@ export function PhoneDemonstrationMenu(): ReactElement | null {
   return isOffered ? <Choices label={STORY_TEXT.offer} className="ensemble-offer" /> : null;
 }
 
-function Choices({ label, className = '' }: { readonly label: string; readonly className?: string }): ReactElement {
+function Choices({ label, className }: { readonly label: string; readonly className: string }): ReactElement {
   return (
     <MenuTrigger>
       <Button variant="plain" className={className} hasMenu>

@@ -14,7 +14,7 @@ import { useStore } from '../../store/store.ts';
 import { FAILED_LINE_TEXT } from '../../text/failed-line.ts';
 import { foldedText, printText } from '../../text/process-steps.ts';
 import { stepText } from '../../text/steps.ts';
-import { rowText, rowTitle, STORY_TEXT, summarizeRequest, upcomingFaultText, type RequestSummary } from '../../text/story.ts';
+import { rowText, STORY_TEXT, summarizeRequest, upcomingFaultText, type RequestSummary } from '../../text/story.ts';
 import type { ResultCause } from '../../worker/live/result-causes.ts';
 import { performEnsembleActions } from '../ensemble/actions.ts';
 import { isSending, trafficLines } from '../ensemble/traffic.ts';
@@ -63,47 +63,26 @@ interface PastProps {
 
 export const PastRow = memo(({ row, reason, isCurrent, isStop }: PastProps): ReactElement => {
   const run = useStore((state) => state.run);
-  const { steps, quoted, last } = row;
+  const { quoted, last } = row;
   const request = summarizeRequest(row);
-  const isOpen = isCurrent && (steps.length > 1 || request !== null);
-  const isBlocked = steps.some(({ facts }) => facts.kind === 'blocked' && facts.blocker.isBackground);
   const sentence = isCurrent ? stepText(last.facts, false, run) : rowText(row, run);
   const remark = `${foldedText(row)} ${reason}`.trim();
   const place = isCurrent && last.facts.kind === 'process' ? last.facts.place : null;
 
   return (
-    <li className="story-row" data-present={isCurrent || undefined}>
+    <li className="story-row" data-present={isCurrent || undefined} data-cause={reason !== '' || undefined}>
       <Summary
         margin={timeOf(row)}
         isStop={isStop}
-        isCurrent={isCurrent && !isOpen}
+        isCurrent={isCurrent}
         onClick={() => goToStep((request === null ? quoted : last).event)}
       >
         {faultMark(quoted)}
-        {request === null ? (
-          isOpen ? (
-            rowTitle(row)
-          ) : (
-            <Sentence text={sentence} step={last} />
-          )
-        ) : (
-          <Request row={row} request={request} isOpen={isOpen} />
-        )}
+        {request === null || isCurrent ? <Sentence text={sentence} step={last} /> : <Request row={row} request={request} isOpen={false} />}
         {remark !== '' && <small> {remark}</small>}
       </Summary>
       <Suspense>{place !== null && <CodeLink place={place} />}</Suspense>
-      {isOpen && (
-        <ol className="story-steps">
-          {steps.map((step) => (
-            <li key={step.event}>
-              <button type="button" tabIndex={-1} aria-current={step === last ? 'step' : undefined} onClick={() => goToStep(step.event)}>
-                {stepText(step.facts, false, run)}
-              </button>
-            </li>
-          ))}
-        </ol>
-      )}
-      {isBlocked && request !== null && <StopTraffic name={request.client} />}
+      <StopTraffic row={row} />
     </li>
   );
 });
@@ -129,7 +108,7 @@ function Sentence({ text, step: { facts } }: { readonly text: string; readonly s
   );
 }
 
-function Request({
+export function Request({
   row,
   request,
   isOpen,
@@ -151,12 +130,14 @@ function Request({
   );
 }
 
-function StopTraffic({ name }: { readonly name: string }): ReactElement | null {
+/** Offered if the row's request waits behind its client's background traffic. */
+export function StopTraffic({ row }: { readonly row: StoryRow }): ReactElement | null {
+  const [name] = row.steps.flatMap(({ facts }) => (facts.kind === 'blocked' && facts.blocker.isBackground ? facts.client : []));
   const client = useStore(({ live }) => live.clients.find((each) => each.name === name && isSending(each)));
   if (client === undefined) return null;
   return (
     <Button className="story-action" onPress={() => void performEnsembleActions(trafficLines([client], { rate: 0, kind: null }))}>
-      {STORY_TEXT.stopTraffic(name)}
+      {STORY_TEXT.stopTraffic(client.name)}
     </Button>
   );
 }
@@ -182,7 +163,7 @@ export const UpcomingRow = memo(({ step, isStop }: { readonly step: Step; readon
 
 export function CauseRow({ cause }: { readonly cause: ResultCause }): ReactElement {
   return (
-    <li className="story-row">
+    <li className="story-row" data-cause>
       <Summary margin={timeOf(cause)} onClick={() => goTo(cause.event)}>
         {cause.subject} {cause.text}.{cause.reason !== '' && <small> {cause.reason}</small>}
       </Summary>

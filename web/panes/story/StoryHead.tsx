@@ -9,17 +9,15 @@ import { useStore } from '../../store/store.ts';
 import { toldViolation } from '../../store/story.ts';
 import { STORY_TEXT } from '../../text/story.ts';
 import { VIOLATION_TEXT } from '../../text/violation.ts';
-import { DemonstrationMenu } from './Demonstrations.tsx';
 import { useNames } from './use-names.ts';
 import { ViolationVerdict } from './violation-parts.ts';
 
 /** The description has its room until something happens after the first election. */
-function isOpening({ live, explanation }: State): boolean {
+export function isOpening({ live, explanation }: State): boolean {
   const { rows } = live.progress;
   return explanation === null && rows.every(({ isSetup, steps }, i) => isSetup || (i === 0 && steps[0].sequence.topic === 'election'));
 }
 
-/** `children` go after the description. */
 export function StoryHead({ children }: { readonly children: ReactNode }): ReactElement {
   const run = useStore((state) => state.run);
   const violation = useStore(toldViolation);
@@ -32,10 +30,7 @@ export function StoryHead({ children }: { readonly children: ReactNode }): React
       {violation !== null && <ViolationVerdict explanation={violation} />}
       {isExplaining && <output className="muted">{VIOLATION_TEXT.working}</output>}
       {violation === null && run !== null && run.ask !== null && <h3 className="story-title">{fill(run.ask)}</h3>}
-      <About key={run?.about} text={run?.about ?? ''}>
-        <DemonstrationMenu />
-        {children}
-      </About>
+      {children}
       {isAtStart && violation === null && (
         <Button variant="primary" icon="play" onPress={play}>
           {STORY_TEXT.play}
@@ -45,7 +40,9 @@ export function StoryHead({ children }: { readonly children: ReactNode }): React
   );
 }
 
-function About({ text, children }: { readonly text: string; readonly children: ReactNode }): ReactElement {
+/** `children` go after the description. */
+export function About({ children }: { readonly children?: ReactNode }): ReactElement {
+  const text = useStore(({ run }) => run?.about);
   const hasRoom = useStore(isOpening);
   const [isWhole, setWhole] = useState(false);
   const [isCut, setCut] = useState(false);
@@ -63,7 +60,7 @@ function About({ text, children }: { readonly text: string; readonly children: R
           {isWhole ? STORY_TEXT.less : STORY_TEXT.more}
         </button>
       )}
-      <div className="story-menus">{children}</div>
+      {children}
     </div>
   );
 }

@@ -1,6 +1,8 @@
 /** The story's rows: the past with its results, the present, and what's still to come. It's one tab stop, and the arrow keys move within it. */
-import { lazy, Suspense, useMemo, useRef, useState, type KeyboardEvent, type ReactElement } from 'react';
-import { listStoryRows } from '../../../src/view/live/story-rows.ts';
+import { lazy, Suspense, useMemo, useRef, useState, type KeyboardEvent, type ReactElement, type ReactNode } from 'react';
+import type { FaultResult } from '../../../src/view/live/fault-results.ts';
+import type { Step } from '../../../src/view/live/steps.ts';
+import { listStoryRows, type StoryRow } from '../../../src/view/live/story-rows.ts';
 import { goToStep } from '../../run/next-step.ts';
 import { OUTSIDE_FRAMES, useQuery } from '../../run/use-query.ts';
 import type { State } from '../../store/state.ts';
@@ -13,19 +15,20 @@ import { ResultAnnouncement, ResultCard, ResultRow } from '../result/LazyResults
 import { idOf, openResultOf } from '../result/open-result.ts';
 import { useCauses } from '../result/use-causes.ts';
 import { Caption } from '../timeline/Caption.tsx';
-import { lastNumberedEvent, openStep, shownPhase } from './contents.ts';
+import { chartedRow, chartedStep, lastNumberedEvent, openStep } from './contents.ts';
 import { DemonstrationOffer } from './Demonstrations.tsx';
 import { EndRow, GuideConclusion } from './EndRow.tsx';
-import { listEntries, type Entry, type StoryContents } from './entries.ts';
+import { listEntries, type Entry, type OpenExchange, type StoryContents } from './entries.ts';
 import { CauseRow, FailureRow, PastRow, PointRow, PrintRow, UpcomingRow } from './Rows.tsx';
 import { usePresentInView } from './use-present-in-view.ts';
 import { ViolationSteps } from './violation-parts.ts';
 
-const StepDetails = lazy(async () => ({ default: (await import('./StepDetails.tsx')).StepDetails }));
+const OpenRow = lazy(async () => ({ default: (await import('./OpenRow.tsx')).OpenRow }));
 
 const NO_CAUSES = [] as const;
 
-export function StoryList(): ReactElement {
+/** `children` go above the rows, and scroll away with them. */
+export function StoryList({ children }: { readonly children: ReactNode }): ReactElement {
   const violation = useStore(toldViolation);
   const earlier = useStore((state) => (lastNumberedEvent(state) === 0 ? state.live.progress.earlier : 0));
   const current = useStore(openStep);
@@ -34,17 +37,26 @@ export function StoryList(): ReactElement {
   const isExplained = open !== null && idOf(open) === explained;
   const answer = useCauses(isExplained ? open : null);
   const contents = useContents();
-  const entries = listEntries({ ...contents, causes: answer?.causes ?? NO_CAUSES });
+  const opened = contents.open ?? (isExplained ? findTakeover(contents.rows, open) : null);
+  const entries = listEntries({ ...contents, open: opened, causes: answer?.causes ?? NO_CAUSES });
 
   const box = useRef<HTMLElement>(null);
   const content = useRef<HTMLDivElement>(null);
   const numbered = useStore(({ explanation, cursor }) => explanation?.steps.findLast(({ event }) => event <= cursor.event)?.number);
   const pastCount = entries.findIndex(({ kind }) => kind === 'caption');
-  usePresentInView(box, content, [current?.event, pastCount, numbered, open && idOf(open)].join());
+  usePresentInView(
+    box,
+    content,
+    opened === null ? [current?.event, pastCount, numbered, open && idOf(open)].join() : `${opened.first} ${opened.isAtCursor}`,
+  );
 
-  const stop = entries.findLast(({ kind }) => kind === 'row') ?? entries.find(({ kind }) => kind === 'upcoming');
+  const stop =
+    entries.find(({ kind }) => kind === 'open') ??
+    entries.findLast(({ kind }) => kind === 'row') ??
+    entries.find(({ kind }) => kind === 'upcoming');
   const renderEntry = (entry: Entry): ReactElement => {
-    if (entry.kind !== 'result') return <EntryView entry={entry} current={current} isStop={entry === stop} />;
+    if (entry.kind !== 'result')
+      return <EntryView entry={entry} current={contents.open === null ? current : null} isStop={entry === stop} />;
     if (open === null || idOf(open) !== idOf(entry.result)) return <ResultRow result={entry.result} />;
     return (
       <li className="story-result" data-present>
@@ -56,6 +68,7 @@ export function StoryList(): ReactElement {
   return (
     <section className="story-list" ref={box} aria-label={STORY_TEXT.rows}>
       <div ref={content}>
+        {children}
         {earlier > 0 && (
           <button type="button" className="link story-note" onClick={() => goToStep(earlier)}>
             {STORY_TEXT.earlier}
@@ -75,12 +88,20 @@ export function StoryList(): ReactElement {
   );
 }
 
+/** With several faults, Why? first has to say on the card which of them were needed. */
+function findTakeover(rows: readonly StoryRow[], { faults, faultCount, event }: FaultResult): OpenExchange | null {
+  const row = rows.findLast(({ first, last }) => last.facts.kind === 'established' && first > faults[0].event && last.event <= event);
+  return row === undefined || faultCount > 1 ? null : { first: row.first, step: row.last, isAtCursor: false };
+}
+
 /** A violation's numbered steps stand for everything up to their last one, which is also the end. */
 function useContents(): Omit<StoryContents, 'causes'> {
   const since = useStore(lastNumberedEvent);
   const all = useStore(({ live }) => live.progress.rows);
-  const rows = useMemo(() => listStoryRows(all).filter(({ first }) => first > since), [all, since]);
-  const phase = useStore(shownPhase);
+  const rows = useMemo(() => listStoryRows(all).filter((row) => row.first > since), [all, since]);
+  const first = useStore(chartedRow);
+  const step = useStore(chartedStep);
+  const open = first === 0 ? null : { first, step, isAtCursor: true };
   const failedLines = useStore(({ live }) => live.progress.failedLines).filter(({ event }) => event > since);
   const prints = useStore(({ live }) => live.progress.prints);
   const results = useStore(({ live }) => live.results).filter(({ event }) => event > since);
@@ -89,8 +110,8 @@ function useContents(): Omit<StoryContents, 'causes'> {
   const end = useStore(({ outlook }) => (outlook.hasEnd ? (outlook.end?.event ?? Infinity) : null));
   const reached = useStore(lastReachedMark);
 
-  if (since > 0) return { rows, phase, failedLines, prints, results, upcoming: [], points: [], end: null, reached };
-  return { rows, phase, failedLines, prints, results, upcoming, points, end, reached };
+  if (since > 0) return { rows, open, failedLines, prints, results, upcoming: [], points: [], end: null, reached };
+  return { rows, open, failedLines, prints, results, upcoming, points, end, reached };
 }
 
 /** Unlike the cursor, this rarely changes, so the list doesn't render with every frame. */
@@ -101,7 +122,7 @@ function lastReachedMark({ outline, outlook, cursor }: State): number {
 
 interface EntryProps {
   readonly entry: Exclude<Entry, { readonly kind: 'result' }>;
-  readonly current: StoryContents['phase'];
+  readonly current: Step | null;
   /** Whether the Tab key stops at it. */
   readonly isStop: boolean;
 }
@@ -113,8 +134,8 @@ function EntryView({ entry, current, isStop }: EntryProps): ReactElement {
       const isCurrent = first === current?.sequence.first && (last.event === current.event || last.isAside === true);
       return <PastRow row={entry.row} reason={entry.reason} isCurrent={isCurrent} isStop={isStop} />;
     }
-    case 'phase':
-      return <StepDetails step={entry.step} />;
+    case 'open':
+      return <OpenRow open={entry.open} row={entry.row} />;
     case 'cause':
       return <CauseRow cause={entry.cause} />;
     case 'failure':

@@ -12,7 +12,9 @@ import { toldViolation } from '../../store/story.ts';
 import { tabGroups } from '../../store/visible-panes.ts';
 import { STORY_TEXT } from '../../text/story.ts';
 import { ConsolePrompt } from '../console/Prompt.tsx';
-import { StoryHead } from './StoryHead.tsx';
+import { chartedRow } from './contents.ts';
+import { DemonstrationMenu } from './Demonstrations.tsx';
+import { About, isOpening, StoryHead } from './StoryHead.tsx';
 import { StoryList } from './StoryList.tsx';
 import { ViolationActions } from './violation-parts.ts';
 import './story.css';
@@ -35,16 +37,33 @@ export function StoryPane(): ReactElement {
   const detail = useStore(currentDetail);
   const hasRoomBesideTabs = useStore(hasRoomForMenu);
   const hasFunctionError = useStore(({ internalError }) => internalError?.functionError !== undefined);
+  const isAboutPinned = useStore((state) => detail === 'violation' || (isOpening(state) && chartedRow(state) === 0));
+  const name = useStore(({ run }) => run?.name);
   const menu = <DetailMenu current={detail} />;
+  const menus = !hasRoomBesideTabs && (
+    <div className="story-menus">
+      <DemonstrationMenu />
+      {menu}
+    </div>
+  );
 
   return (
     <div className="story">
-      {hasRoomBesideTabs && <PaneControls>{menu}</PaneControls>}
+      {hasRoomBesideTabs && (
+        <PaneControls>
+          {detail === 'steps' && <DemonstrationMenu />}
+          {menu}
+        </PaneControls>
+      )}
       <Suspense fallback={<Loading />}>
         {detail === 'steps' || detail === 'violation' ? (
           <>
-            <StoryHead>{!hasRoomBesideTabs && menu}</StoryHead>
-            {hasFunctionError && detail === 'steps' ? <FunctionErrorSteps /> : <StoryList />}
+            <StoryHead>{isAboutPinned ? <About key={name}>{menus}</About> : menus}</StoryHead>
+            {hasFunctionError && detail === 'steps' ? (
+              <FunctionErrorSteps />
+            ) : (
+              <StoryList>{!isAboutPinned && <About key={name} />}</StoryList>
+            )}
           </>
         ) : (
           <EventBrowser>{!hasRoomBesideTabs && menu}</EventBrowser>

@@ -1,13 +1,14 @@
 /** What Story has open. The caption asks too, so that it doesn't repeat it. */
 import type { Step } from '../../../src/view/live/steps.ts';
+import { findChartedStep } from '../../../src/view/live/story-rows.ts';
 import { currentCaption } from '../../run/playback/caption.ts';
 import { isRunPlaying } from '../../store/playback.ts';
 import type { State } from '../../store/state.ts';
-import { isAtEnd, showsStoryRows, toldViolation } from '../../store/story.ts';
+import { heldExchange, isAtEnd, showsStoryRows, toldViolation } from '../../store/story.ts';
 import { CAPTION_TEXT } from '../../text/captions.ts';
 import { stepText } from '../../text/steps.ts';
 
-/** The step whose row is open. Up to a violation, its numbered steps take the place of the rows. */
+/** The step whose row is marked. Up to a violation, its numbered steps take the place of the rows. */
 export function openStep(state: State): Step | null {
   const { current, rows } = state.live.progress;
   if (current === null || current.sequence.first <= lastNumberedEvent(state)) return null;
@@ -15,10 +16,23 @@ export function openStep(state: State): Step | null {
   return rows.some(({ first, isSetup }) => isSetup && first === current.sequence.first) ? null : current;
 }
 
-/** The step of an election or a synchronization whose details show. A loop has elections without end, and its card says why. */
-export function shownPhase(state: State): Step | null {
+/** The step whose exchange is open as a chart. */
+export function chartedStep(state: State): Step | null {
   const { loop, progress } = state.live;
-  return loop === null && (progress.phase?.sequence.first ?? 0) > lastNumberedEvent(state) ? progress.phase : null;
+  const held = heldExchange(state);
+  if (held !== null) return progress.rows.find(({ first }) => first === held.first)?.steps.at(-1) ?? null;
+  // A chart would only flash by among an application's steps.
+  if (state.run?.hasPrograms === true && isRunPlaying(state)) return null;
+
+  // A loop has elections without end, and its card says why.
+  const step = findChartedStep(progress.rows, openStep(state), loop === null ? progress.phase : null);
+  return step !== null && step.sequence.first > lastNumberedEvent(state) ? step : null;
+}
+
+/** The first event of the row that's open as a chart; 0 for none. */
+export function chartedRow(state: State): number {
+  const first = heldExchange(state)?.first ?? chartedStep(state)?.sequence.first ?? 0;
+  return first > lastNumberedEvent(state) ? first : 0;
 }
 
 /** 0 if Story has no numbered steps. */
@@ -32,7 +46,7 @@ export function markedSentence(state: State): string {
 
   const caption = currentCaption(state);
   const isAtNumberedStep = !isRunPlaying(state) && toldViolation(state)?.steps.some(({ event }) => event === state.cursor.event) === true;
-  if (isAtNumberedStep || caption === CAPTION_TEXT.scriptEnded) return caption;
+  if (isAtNumberedStep || chartedRow(state) > 0 || caption === CAPTION_TEXT.scriptEnded) return caption;
 
   const step = openStep(state);
   const sentence = step === null ? '' : stepText(step.facts, false, state.run);

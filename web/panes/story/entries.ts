@@ -6,10 +6,19 @@ import type { Step } from '../../../src/view/live/steps.ts';
 import type { StoryRow } from '../../../src/view/live/story-rows.ts';
 import type { ResultCause } from '../../worker/live/result-causes.ts';
 
+/** The row that's open as a chart. */
+export interface OpenExchange {
+  /** The first event of its sequence. */
+  readonly first: number;
+  /** Null if the user has gone back to a message before its first step. */
+  readonly step: Step | null;
+  /** Otherwise, Why? has opened it. */
+  readonly isAtCursor: boolean;
+}
+
 export type Entry = { readonly key: string; readonly event: number } & (
   | { readonly kind: 'row'; readonly row: StoryRow; readonly reason: string }
-  /** The details of the election or synchronization in the row before. */
-  | { readonly kind: 'phase'; readonly step: Step }
+  | { readonly kind: 'open'; readonly open: OpenExchange; readonly row: StoryRow | undefined }
   | { readonly kind: 'cause'; readonly cause: ResultCause }
   | { readonly kind: 'failure'; readonly failure: FailedLine; readonly isFirst: boolean }
   | { readonly kind: 'print'; readonly print: Print }
@@ -22,7 +31,7 @@ export type Entry = { readonly key: string; readonly event: number } & (
 
 export interface StoryContents {
   readonly rows: readonly StoryRow[];
-  readonly phase: Step | null;
+  readonly open: OpenExchange | null;
   readonly failedLines: readonly FailedLine[];
   readonly prints: readonly Print[];
   readonly results: readonly FaultResult[];
@@ -37,7 +46,7 @@ export interface StoryContents {
   readonly reached: number;
 }
 
-export function listEntries({ rows, phase, failedLines, prints, results, causes, upcoming, points, end, reached }: StoryContents): Entry[] {
+export function listEntries({ rows, open, failedLines, prints, results, causes, upcoming, points, end, reached }: StoryContents): Entry[] {
   const marks: Entry[] = [
     ...points.flatMap((event, index) => (event === null ? [] : ({ kind: 'point', key: `point ${index}`, event, index } as const))),
     ...(end === null ? [] : [{ kind: 'end', key: 'end', event: end } as const]),
@@ -46,7 +55,7 @@ export function listEntries({ rows, phase, failedLines, prints, results, causes,
     ...prints
       .filter((print) => !rows.some((row) => hasPrint(row, print)))
       .map((print, i) => ({ kind: 'print', key: `print ${i}`, event: print.event, print }) as const),
-    ...rows.flatMap((row) => rowEntries(row, phase, causes)),
+    ...rowEntries(rows, open, causes),
     ...causes
       .filter((cause) => !rows.some((row) => isToldBy(row, cause)))
       .map((cause) => ({ kind: 'cause', key: `cause ${cause.event} ${cause.text}`, event: cause.event, cause }) as const),
@@ -65,13 +74,18 @@ export function listEntries({ rows, phase, failedLines, prints, results, causes,
   return [...inOrder(past), { kind: 'caption', key: 'caption', event: 0 }, ...inOrder(future)];
 }
 
-function rowEntries(row: StoryRow, phase: Step | null, causes: readonly ResultCause[]): Entry[] {
-  const { event } = row;
-  const reason = causes.flatMap((cause) => (isToldBy(row, cause) ? reasonOf(row, cause) : [])).join(' ');
-  const own: Entry = { kind: 'row', key: row.key, event, row, reason: reason.trim() };
+/** The open row stays where its exchange began. What happens during a takeover is listed once that's over. */
+function rowEntries(rows: readonly StoryRow[], open: OpenExchange | null, causes: readonly ResultCause[]): Entry[] {
+  const entryOf = (row: StoryRow): Entry => {
+    const reason = causes.flatMap((cause) => (isToldBy(row, cause) ? reasonOf(row, cause) : [])).join(' ');
+    return { kind: 'row', key: row.key, event: row.event, row, reason: reason.trim() };
+  };
+  if (open === null) return rows.map(entryOf);
 
-  const hasPhase = phase !== null && row.first === phase.sequence.first && row.steps.some((step) => step.event === phase.event);
-  return hasPhase ? [own, { kind: 'phase', key: 'phase', event, step: phase }] : [own];
+  const own = rows.findLast(({ first }) => first === open.first);
+  const isInTakeover = open.isAtCursor && own?.last.sequence.topic === 'election';
+  const others = rows.filter((row) => (isInTakeover ? row.first < open.first : row !== own));
+  return [...others.map(entryOf), { kind: 'open', key: `open ${open.first}`, event: open.first, open, row: own }];
 }
 
 function hasPrint({ last: { event, facts } }: StoryRow, print: Print): boolean {

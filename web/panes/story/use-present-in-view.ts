@@ -6,6 +6,9 @@ import { useSize } from '../../browser/use-size.ts';
 const AHEAD_SHARE = 0.3;
 /** Room for two rows before the open one. */
 const BEHIND_PX = 52;
+/** Room for an ordinary takeover's chart, and for one row before it. */
+const CHART_PX = 520;
+const BEFORE_CHART_PX = 26;
 
 /** Scrolls whenever `moment` changes. A mere change of size doesn't take a reader away from where they've scrolled. */
 export function usePresentInView(box: RefObject<HTMLElement | null>, content: RefObject<HTMLElement | null>, moment: string): void {
@@ -30,10 +33,18 @@ export function usePresentInView(box: RefObject<HTMLElement | null>, content: Re
 function scrollToPresent(box: HTMLElement): void {
   const origin = box.getBoundingClientRect().top - box.scrollTop;
   const topOf = (element: Element): number => element.getBoundingClientRect().top - origin;
+  const chart = box.querySelector('.story-open');
+  if (chart !== null) {
+    // It gets its room at once, so that nothing moves while it grows.
+    const highest = topOf(chart) - BEFORE_CHART_PX;
+    box.scrollTop = Math.min(highest, Math.max(box.scrollTop, topOf(chart) + CHART_PX - box.clientHeight));
+    return;
+  }
+
   const parts = [...box.querySelectorAll('[data-present]')];
   const numbered = box.querySelector('.violation-steps [aria-current]');
   const focus =
-    numbered ?? box.querySelector('[aria-current=step]:is(button)') ?? parts.find(({ clientHeight }) => clientHeight > 0) ?? parts[0];
+    numbered ?? box.querySelector('button[aria-current=step]') ?? parts.find(({ clientHeight }) => clientHeight > 0) ?? parts[0];
   const last = numbered ?? parts.at(-1);
   if (focus === undefined || last === undefined) return;
 

@@ -1,18 +1,15 @@
-/** The button that unfolds the lanes, and their two tabs. */
+/** The button that unfolds the lanes, and their tabs. */
 import { useEffect, type KeyboardEvent, type ReactElement } from 'react';
 import { returnFocus } from '../../browser/focus.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { showLanes } from '../../run/lanes.ts';
 import { showPane } from '../../run/navigate.ts';
 import { PANES } from '../../store/panes.ts';
-import { hasMetricsBesideLanes, type PlaybackView } from '../../store/playback-bar.ts';
+import { hasTabsBesideLanes, isTimelinePane, TIMELINE_PANES, type PlaybackView } from '../../store/playback-bar.ts';
 import { useStore } from '../../store/store.ts';
 import { TIMELINE_TEXT } from '../../text/timeline.ts';
 
-const TABS = [
-  { view: 'lanes', label: TIMELINE_TEXT.lanes },
-  { view: 'metrics', label: PANES.metrics.title },
-] as const;
+const TABS = ['lanes', ...TIMELINE_PANES] as const;
 
 /** Each view has a layout of its own, which mounts the bar again. This is the ID of the control that then gets the focus back. */
 let pressed: string | null = null;
@@ -27,7 +24,7 @@ function restoreFocus(): void {
 }
 
 export function LaneSwitches({ view }: { readonly view: PlaybackView }): ReactElement | null {
-  const hasTabs = useStore(hasMetricsBesideLanes) && view !== 'strip';
+  const hasTabs = useStore(hasTabsBesideLanes) && view !== 'strip';
   const isComparing = useStore(({ route }) => route.page === 'compare');
   useEffect(restoreFocus);
   if (isComparing) return null;
@@ -47,18 +44,20 @@ export function LaneSwitches({ view }: { readonly view: PlaybackView }): ReactEl
 }
 
 function LaneTabs({ selected }: { readonly selected: PlaybackView }): ReactElement {
-  const select = (view: PlaybackView): void => {
+  const select = (view = selected): void => {
     if (view === selected) return;
     keepFocusOn(`timeline-${view}`);
-    if (view === 'metrics') showPane('metrics');
+    if (isTimelinePane(view)) showPane(view);
     else showLanes(true);
   };
   const onKeyDown = ({ key }: KeyboardEvent): void => {
-    if (key === 'ArrowLeft' || key === 'ArrowRight') select(selected === 'lanes' ? 'metrics' : 'lanes');
+    const index = TABS.findIndex((view) => view === selected);
+    if (key === 'ArrowLeft') select(TABS.at(index - 1));
+    if (key === 'ArrowRight') select(TABS[(index + 1) % TABS.length]);
   };
   return (
     <div className="ui-tab-list" role="tablist" aria-label={PANES.timeline.title}>
-      {TABS.map(({ view, label }) => (
+      {TABS.map((view) => (
         <div
           key={view}
           id={`timeline-${view}`}
@@ -70,7 +69,7 @@ function LaneTabs({ selected }: { readonly selected: PlaybackView }): ReactEleme
           onClick={() => select(view)}
           onKeyDown={onKeyDown}
         >
-          {label}
+          {view === 'lanes' ? TIMELINE_TEXT.lanes : PANES[view].title}
         </div>
       ))}
     </div>

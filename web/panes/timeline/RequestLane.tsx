@@ -48,9 +48,9 @@ export function RequestLane({ layout, zxid }: { readonly layout: LaneLayout; rea
           />
         )),
       )}
-      {(clients.height < 28 ? [] : viewModel.stalls).map(({ from, to, hasResumed }) => (
-        <text key={from} className="lanes-stall" x={(x(from) + x(to)) / 2} y={bottom - 4}>
-          {stallLabels(to - from, hasResumed).find((each) => textWidth(each) <= x(to) - x(from))}
+      {(clients.height < 28 ? [] : viewModel.stalls).map((stall) => (
+        <text key={stall.from} className="lanes-stall" x={(x(stall.from) + x(stall.to)) / 2} y={bottom - 4}>
+          {stallLabels(stall).find((each) => textWidth(each) <= x(stall.to) - x(stall.from))}
         </text>
       ))}
       {chosen !== undefined && <circle className="lanes-chosen" cx={xOf(chosen)} cy={latencyY(layout, chosen.latencyUs)} r={6} />}

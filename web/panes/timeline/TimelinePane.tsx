@@ -4,7 +4,7 @@ import { Button } from '../../browser/ui/Button.tsx';
 import { pause, step } from '../../run/controller.ts';
 import { stepNarration } from '../../run/next-step.ts';
 import { togglePlay } from '../../run/play.ts';
-import { playbackView } from '../../store/playback-bar.ts';
+import { isTimelinePane, playbackView } from '../../store/playback-bar.ts';
 import { isRunning, isUnderWay } from '../../store/playback.ts';
 import { useStore } from '../../store/store.ts';
 import { hasCaptionInBar } from '../../store/visible-panes.ts';
@@ -29,7 +29,7 @@ export function Timeline(): ReactElement {
       {isJumping ? <Jump /> : hasCaption && <Caption />}
       <TimelineOptions view={view} />
       {!isNarrow && <LaneSwitches view={view} />}
-      {view !== 'metrics' && <TimelineLanes isFolded={view === 'strip'} />}
+      {!isTimelinePane(view) && <TimelineLanes isFolded={view === 'strip'} />}
     </div>
   );
 }

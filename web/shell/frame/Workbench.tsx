@@ -46,7 +46,7 @@ function Tabbed({ group }: { readonly group: TabGroup }): ReactElement {
   const cards = useStore((state) => (coversStory ? null : cardsBelow(state, group)));
   const hasCaption = useStore((state) => panes.includes('story') && !hasCaptionInBar(state) && !showsStoryRows(state));
   const isBare = useStore((state) => pane === 'ensemble' && hasSettingsInRunBar(state));
-  if (panes.includes('timeline')) return <TimelinePane>{panes.includes('metrics') && <MetricsTab group={group} />}</TimelinePane>;
+  if (panes.includes('timeline')) return <TimelinePane>{panes.length > 1 && <TimelineTab group={group} />}</TimelinePane>;
 
   const tabs = panes.map((each) => ({ id: each, label: PANES[each].title }));
   return (
@@ -93,19 +93,20 @@ export function TimelinePane({ children }: { readonly children?: ReactNode }): R
 }
 
 /** Takes the place of the lanes. Its tab is in the playback bar. */
-function MetricsTab({ group }: { readonly group: TabGroup }): ReactElement {
-  const { title } = PANES.metrics;
+function TimelineTab({ group }: { readonly group: TabGroup }): ReactElement {
+  const [pane = 'metrics'] = group.panes;
+  const { title } = PANES[pane];
   return (
-    <div className="timeline-metrics" role="tabpanel" aria-label={title}>
+    <div className="timeline-tab" role="tabpanel" aria-label={title}>
       <Pane
         label={title}
-        className="pane-metrics"
-        tabs={[{ id: 'metrics', label: title }]}
-        value="metrics"
+        className={`pane-${pane}`}
+        tabs={[{ id: pane, label: title }]}
+        value={pane}
         onChange={showPane}
-        corner={<PaneCornerButton pane="metrics" group={group} />}
+        corner={<PaneCornerButton pane={pane} group={group} />}
       >
-        <Content pane="metrics" />
+        <Content key={pane} pane={pane} />
       </Pane>
     </div>
   );
