@@ -20,7 +20,6 @@ import {
   eventOf,
   saveScreenshot,
   node,
-  openPanel,
   region,
   runCommand,
   server,

@@ -10,7 +10,6 @@ import { ALL, NOTHING, sessionAt } from './moment.ts';
 const EXAMPLES: { readonly [Name in QueryName]: QueryArgs<Name> } = {
   spaceTime: { axis: 'time', from: -5, to: 900.5, step: 0 },
   sequenceChart: { begun: 0, zxid: 0 },
-  takeoverEnd: { since: 0 },
   course: 'next',
   codeMarks: null,
   scriptPlace: null,

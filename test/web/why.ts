@@ -1,6 +1,6 @@
 // Asks Why? as the page does.
 
-import type { ResultCause } from '../../web/worker/live/result-causes.ts';
+import type { ResultCause } from '../../src/view/live/story-entries.ts';
 import { continueResultExplanation, type ResultExplanation } from '../../web/worker/live/result-replays.ts';
 import type { Session } from '../../web/worker/session.ts';
 

@@ -1,7 +1,6 @@
 /** Moves the cursor to what a sequence chart shows. */
 import type { PinnedExchange } from '../store/state.ts';
 import { getState, update } from '../store/store.ts';
-import { sendQuery } from './connection.ts';
 import { goTo } from './controller.ts';
 import { showStory } from './navigate.ts';
 
@@ -12,9 +11,8 @@ export function goWithin(exchange: PinnedExchange, event: number): void {
   goTo(event);
 }
 
-/** Goes to the end of the first takeover after an event, where Story has its chart open. */
-export async function showTakeover(since: number): Promise<void> {
-  const end = await sendQuery('takeoverEnd', { since });
-  if (typeof end === 'number') goTo(end);
+/** Goes to the end of a takeover, where Story has its chart open. */
+export function showTakeover(end: number): void {
+  goTo(end);
   showStory(getState().explanation === null ? 'violation' : 'steps');
 }

@@ -90,14 +90,3 @@ export function electionProgressText(candidate: string, votes: number, needed: n
   if (votes >= needed) return `${candidate} has ${votes} votes, but no one knows it yet.`;
   return `${candidate} has ${pluralize(votes, 'vote')}, and needs ${needed}.`;
 }
-
-export const ZAB_PHASES = [
-  { id: 'ELECTION', name: 'Election', text: 'After seeing a quorum, each server waits briefly in case a better vote arrives.' },
-  { id: 'DISCOVERY', name: 'Discovery', text: 'The winner collects the epochs that a quorum has accepted and proposes a higher one.' },
-  { id: 'SYNCHRONIZATION', name: 'Sync', text: "The leader brings each follower's log in line with its own, using DIFF, TRUNC, or SNAP." },
-  {
-    id: 'BROADCAST',
-    name: 'Broadcast',
-    text: 'The leader is established. It proposes writes and commits each one once a quorum has acked it.',
-  },
-] as const;

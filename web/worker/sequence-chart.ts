@@ -67,14 +67,6 @@ function spanOf(exchange: Exchange | undefined): ExchangeSpan | null {
   return exchange === undefined ? null : { begun: exchange.event, end: (exchange.messages.at(-1) ?? exchange).event };
 }
 
-/** Returns the event in which the first leader after `since` was established; null if none was. */
-export function findTakeoverEnd(session: Session, since: number): number | null {
-  const { steps } = activeBranch(session).eventLog.live;
-  return (
-    steps.find(({ event, sequence, index }) => event >= since && sequence.topic === 'election' && index === sequence.count)?.event ?? null
-  );
-}
-
 /** A lesson or a question shows nothing beyond the cursor, or beyond `seen`, even after a rewind. */
 function chartSource(session: Session, seen: number): ChartSource {
   const { simulation, eventLog, run } = activeBranch(session);

@@ -1,4 +1,4 @@
-/** An election at the cursor: the latest comparison of two votes, what each server has seen, and how far the new leader has come. */
+/** An election at the cursor: the latest comparison of two votes, and what each server has seen. */
 import type { ReactElement } from 'react';
 import type { VoteTally, VoteComparison } from '../../../src/view/stage/election.ts';
 import type { ServerViewModel } from '../../../src/view/stage/nodes.ts';
@@ -15,7 +15,7 @@ import { SkipToResult } from './SkipToResult.tsx';
 import { VoteComparisonTable } from './VoteComparisonTable.tsx';
 import './election.css';
 
-const { ELECTION_TEXT, ZAB_PHASES } = words;
+const { ELECTION_TEXT } = words;
 
 /** The selected server, or the one that sent the selected vote. */
 function pickedServer({ selection, stage }: State): number {
@@ -31,19 +31,13 @@ export function ElectionPane(): ReactElement {
   // The headline uses only comparisons that explain a vote currently shown in the Ensemble pane.
   const current = comparisons.filter(({ isCurrent }) => isCurrent);
   const shown = current.find(({ node }) => node === picked) ?? current[0];
-  const phase = ZAB_PHASES.find(({ id }) => id === leader?.phase && (ballots.length === 0 || !leader.serving)) ?? ZAB_PHASES[0];
   return (
     <div className="election">
-      <div className="election-block">
-        <p>
-          <b>{phase.name}.</b> {phase.text}
-        </p>
-        <SkipToResult />
-      </div>
       <div className="election-block">
         <h3 className="election-title">{shown === undefined ? headline(ballots, picked, leader) : words.voteComparisonTitle(shown)}</h3>
         <p>{ELECTION_TEXT.rule}</p>
         {shown !== undefined && <VoteComparisonTable comparison={shown} />}
+        {ballots.length > 0 && <SkipToResult />}
       </div>
       {ballots.length > 0 && <Ballots stage={stage} picked={picked} />}
       {comparisons.length > 0 && <History comparisons={comparisons} />}

@@ -115,7 +115,7 @@ export function ResultCard({ result, why, onWhy, children }: CardProps): ReactEl
         <ResultHeadline result={result} violated={violated} />
         {why === null && <output className="muted">{RESULT_TEXT.tracing}</output>}
         {why?.replays && <Replays report={why.replays} />}
-        <ResultFigures result={result} onElection={() => void showTakeover(result.faults[0].event)} />
+        <ResultFigures result={result} onElection={showTakeover} />
         {children}
         <MoreBelow />
       </section>

@@ -3,7 +3,7 @@ import type { ReactElement } from 'react';
 import { shortTimeText } from '../../../src/text/time.ts';
 import { goTo } from '../../run/controller.ts';
 import { RESULT_TEXT } from '../../text/fault-result.ts';
-import type { ResultCause } from '../../worker/live/result-causes.ts';
+import type { ResultCause } from '../../../src/view/live/story-entries.ts';
 
 export function CauseList({ causes }: { readonly causes: readonly ResultCause[] }): ReactElement {
   return (

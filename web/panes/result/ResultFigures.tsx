@@ -28,7 +28,7 @@ export function ResultHeadline({ result, violated }: { readonly result: FaultRes
 interface FiguresProps {
   readonly result: FaultResult;
   /** Makes the election's row a link. */
-  readonly onElection?: () => void;
+  readonly onElection?: (end: number) => void;
   /** The time that a bar of full width stands for, if cards are compared. */
   readonly scaleUs?: number;
 }
@@ -60,7 +60,7 @@ export function ResultFigures(props: FiguresProps): ReactElement {
 }
 
 function Parts({ result, onElection, scaleUs = 0 }: FiguresProps): ReactElement {
-  const { parts } = result;
+  const { parts, elected } = result;
   const totalUs = outageUs(result);
   return (
     <>
@@ -73,8 +73,8 @@ function Parts({ result, onElection, scaleUs = 0 }: FiguresProps): ReactElement 
         {parts.map((part) => (
           <li key={part.phase}>
             <i data-outage={part.phase} />{' '}
-            {part.phase === 'election' && onElection !== undefined ? (
-              <button type="button" title={RESULT_TEXT.showTakeover} onClick={onElection}>
+            {part.phase === 'election' && elected !== null && onElection !== undefined ? (
+              <button type="button" title={RESULT_TEXT.showTakeover} onClick={() => onElection(elected.event)}>
                 {words.partLabel(part, result)}
               </button>
             ) : (

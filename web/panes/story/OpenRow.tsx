@@ -9,7 +9,7 @@ import { rowText, summarizeRequest } from '../../text/story.ts';
 import { SkipToResult } from '../election/SkipToResult.tsx';
 import { SequenceView } from '../messages/SequenceView.tsx';
 import { useChart } from '../messages/use-chart.ts';
-import type { OpenExchange } from './entries.ts';
+import type { OpenExchange } from '../../../src/view/live/story-entries.ts';
 import { Request, StopTraffic } from './Rows.tsx';
 
 /** Longer sentences are set smaller, so that they take the same room. */

@@ -15,7 +15,7 @@ import { FAILED_LINE_TEXT } from '../../text/failed-line.ts';
 import { foldedText, printText } from '../../text/process-steps.ts';
 import { stepText } from '../../text/steps.ts';
 import { rowText, STORY_TEXT, summarizeRequest, upcomingFaultText, type RequestSummary } from '../../text/story.ts';
-import type { ResultCause } from '../../worker/live/result-causes.ts';
+import type { ResultCause } from '../../../src/view/live/story-entries.ts';
 import { performEnsembleActions } from '../ensemble/actions.ts';
 import { isSending, trafficLines } from '../ensemble/traffic.ts';
 import { useNames } from './use-names.ts';

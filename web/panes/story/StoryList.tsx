@@ -18,7 +18,7 @@ import { Caption } from '../timeline/Caption.tsx';
 import { chartedRow, chartedStep, lastNumberedEvent, openStep } from './contents.ts';
 import { DemonstrationOffer } from './Demonstrations.tsx';
 import { EndRow, GuideConclusion } from './EndRow.tsx';
-import { listEntries, type Entry, type OpenExchange, type StoryContents } from './entries.ts';
+import { listEntries, type Entry, type OpenExchange, type StoryContents } from '../../../src/view/live/story-entries.ts';
 import { CauseRow, FailureRow, PastRow, PointRow, PrintRow, UpcomingRow } from './Rows.tsx';
 import { usePresentInView } from './use-present-in-view.ts';
 import { ViolationSteps } from './violation-parts.ts';

@@ -14,6 +14,7 @@ import { activeBranch, headEnsemble, type Session } from '../session.ts';
 import { expiryText } from '../../text/application.ts';
 import { listLinkSeries, type FaultAction } from '../../../src/view/live/fault-actions.ts';
 import type { FaultResult } from '../../../src/view/live/fault-results.ts';
+import type { ResultCause } from '../../../src/view/live/story-entries.ts';
 import { LOOP_TURNS, type Departure } from '../../../src/view/live/loops.ts';
 import type { EventLog } from '../../../src/view/record/event-log.ts';
 import { FATAL_EXIT_TEXT, INCOMPLETE_TEXT, REASONS } from '../../text/mechanisms.ts';
@@ -23,11 +24,6 @@ import { unneededEvents, type ReplayReport } from '../../../src/explain/replay/r
 import { listSuspectedFaults } from '../../../src/view/live/circumstances.ts';
 import { describeOutsiders } from '../../../src/view/end-state-text.ts';
 import { ofSimulatedClients } from '../../../src/view/facts/session-ends.ts';
-
-export interface ResultCause extends CausalStep {
-  /** Why the event matters; '' if it speaks for itself. */
-  readonly reason: string;
-}
 
 type Reason = readonly [event: number | undefined, text: string];
 

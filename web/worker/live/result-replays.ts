@@ -8,7 +8,8 @@ import { chosenFaults } from '../../../src/view/live/clicks.ts';
 import type { FaultResult } from '../../../src/view/live/fault-results.ts';
 import { reportCosts } from '../../text/replays.ts';
 import { activeBranch, branchRunOptions, scenarioWithoutClicks, type Session } from '../session.ts';
-import { resultCauses, type ResultCause } from './result-causes.ts';
+import type { ResultCause } from '../../../src/view/live/story-entries.ts';
+import { resultCauses } from './result-causes.ts';
 
 export interface ResultExplanation {
   /** Null for a single fault, and if the faults cost nothing. */

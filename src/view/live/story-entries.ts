@@ -1,10 +1,15 @@
-/** Merges everything that Story lists into one order: that of the run's events. */
-import type { Print } from '../../../src/view/application/story/record.ts';
-import type { FaultResult } from '../../../src/view/live/fault-results.ts';
-import type { FailedLine } from '../../../src/view/live/history.ts';
-import type { Step } from '../../../src/view/live/steps.ts';
-import type { StoryRow } from '../../../src/view/live/story-rows.ts';
-import type { ResultCause } from '../../worker/live/result-causes.ts';
+/** Merges everything that Story lists into one order: that of the run's events. It imports only types, because the page loads it. */
+import type { Print } from '../application/story/record.ts';
+import type { CausalStep } from '../causes/evidence.ts';
+import type { FaultResult } from './fault-results.ts';
+import type { FailedLine } from './history.ts';
+import type { Step } from './steps.ts';
+import type { StoryRow } from './story-rows.ts';
+
+export interface ResultCause extends CausalStep {
+  /** Why the event matters; '' if it speaks for itself. */
+  readonly reason: string;
+}
 
 /** The row that's open as a chart. */
 export interface OpenExchange {
