@@ -174,3 +174,7 @@ export interface Context {
 export function isReceivedPacket(input: Item): input is Extract<HostInput, { type: 'packet' }> {
   return input.type === 'packet' && 'link' in input;
 }
+
+export function isFailure(input: Item): input is Extract<HostInput, { type: 'failed' }> {
+  return input.type === 'failed';
+}

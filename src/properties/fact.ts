@@ -8,6 +8,7 @@ import type { EventNote } from '../actions/note.ts';
 import type { EnsembleSpec } from '../ensemble/spec.ts';
 import type { ResourceLeak } from './causes/leaks.ts';
 import type { Znode } from '../zookeeper/server/tree/znode.ts';
+import type { ZabContext } from '../zookeeper/zab/context.ts';
 import type { ElectionView } from './causes/election-rules.ts';
 
 export type NoteType = EventNote['type'];
@@ -88,6 +89,8 @@ export interface WorldReader {
   readonly election: (node: number) => ElectionView;
   /** IDs of the servers whose ack of NEWLEADER this leader has received, including its own. */
   readonly newLeaderAcks: (node: number) => readonly number[];
+  /** The server's own view of its memory, its disk, and its decisions. */
+  readonly contextOf: (node: number) => ZabContext;
   readonly isStandalone: (node: number) => boolean;
   /** Whether the process's clock has ever run at another speed. Its timeouts and timestamps then don't follow virtual time. */
   readonly hasSkewedClock: (node: number) => boolean;

@@ -37,6 +37,7 @@ const HANDLER_STAGE_TEXT: Readonly<Record<HandlerStage, string>> = {
   epoch: 'waiting for the new epoch',
   'ack-epoch': 'was sent the new epoch',
   'epoch-ack': 'accepted the epoch',
+  'config-lock': 'waiting for the leader to save a configuration',
   sync: 'synchronizing',
   'first-ack': 'was sent its missing transactions',
   'newleader-ack': 'acked NEWLEADER',

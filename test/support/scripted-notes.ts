@@ -42,6 +42,9 @@ export function readerOf(options: Partial<WorldReader>): WorldReader {
     specsServing: () => [spec],
     haveSettingsConflict: () => false,
     hasSmallerBuffer: () => false,
+    contextOf: () => {
+      throw new Error('scripted notes have no server behind them');
+    },
     hasSkewedClock: () => false,
     waitsForConfigFile: () => false,
     voteBackoffUs: () => 0,

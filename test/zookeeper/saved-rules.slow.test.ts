@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { mayHaveRunDifferently } from '../../src/base/corrections.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { readFragment } from '../../src/scenario/share/fragment.ts';
 import { parseScenarioOrRecording } from '../../src/simulation/recording-run.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
@@ -58,6 +59,9 @@ test.for([
   ['joiner-unsaved-config', 'I-LEAD'],
   ['skipped-config', 'I-CFG'],
   ['uninformed-voter', 'I-LOSS'],
+  ['unsaved-first-config', 'I-LOSS'],
+  ['first-config-twice', 'I-LIVE'],
+  ['reload-fsync-fails', 'I-REC'],
   ['burst-of-loss', null],
 ])('the link %s from 0.12.0 keeps its trace and its verdict', async ([name, violated]) => {
   const { link } = (await readFragment(kept(`${name}-0.12.0.fragment`).trim()))!;
@@ -66,13 +70,20 @@ test.for([
   expect(play(text.replace('traceVersion: 0.12.0', '')).traceHash).not.toBe(link.hash);
 });
 
-const LOST_WRITES = 'test/zookeeper/zab/lost-writes';
+const BROKEN_PREMISES = 'test/zookeeper/zab/broken-premises';
 
-test.for(readdirSync(LOST_WRITES))('%s violates an invariant only as 0.12.0 ran it', (file) => {
-  const text = readFileSync(`${LOST_WRITES}/${file}`, 'utf8');
+/** These scripts wait for the mistake itself, which never comes. */
+const AWAIT_THE_MISTAKE = ['activation-during-shutdown.yaml', 'reload-fsync-fails.yaml', 'trunc-during-activation.yaml'];
+
+test.for(readdirSync(BROKEN_PREMISES))('%s fails only as 0.12.0 ran it', (file) => {
+  const text = readFileSync(`${BROKEN_PREMISES}/${file}`, 'utf8');
+  const run = (source: string, check: readonly string[]) => runToEnd(openRun(parseScenario(source, file), { check }));
+  const awaitsMistake = AWAIT_THE_MISTAKE.includes(file);
   expect(mayHaveRunDifferently('0.12.0', text)).toBe(true);
-  expect(play(`${text}traceVersion: 0.12.0`).violated).not.toBeNull();
-  expect(runToEnd(openRun(parseScenarioOrRecording(text, file).scenario))).toMatchObject({ ok: true, violation: null });
+
+  const before = run(`${text}traceVersion: 0.12.0`, []);
+  expect(awaitsMistake ? before.violation !== null : !before.ok).toBe(true);
+  expect(run(text, ['I-PREM', 'I-DUR', 'I-CAUSE', 'I-SPEC', 'I-STUCK'])).toMatchObject({ ok: !awaitsMistake, violation: null });
 });
 
 test("a recording of an ended session's write replays without an objection", () => {

@@ -2,6 +2,7 @@
 import { counterOf } from '../../base/zxid.ts';
 import type { EnsembleSpec } from '../../ensemble/spec.ts';
 import { formsQuorum } from '../../spec/quorum.ts';
+import { currentConfig } from '../../zookeeper/zab/quorum-config.ts';
 import type { NoteOf } from '../fact.ts';
 import { serverFaultsEndAt } from '../ghost/fault-windows.ts';
 import type { GhostState, ServerGhost } from '../ghost/ghost.ts';
@@ -27,7 +28,7 @@ export function specOfNode({ ghost, spec }: FailureContext, node: number): Ensem
 export function isRoleLossJustified(moment: FailureContext, server: ServerGhost, { role, why }: NoteOf<'left-role'>): boolean {
   const { past, ghost, spec } = moment;
   const { roleAt, isStopping } = serverFaultHistory(past, server.node);
-  if (isStopping) return true;
+  if (isStopping || (why === 'config-older' && hasOutdatedConfig(ghost, server))) return true;
   const hadFault = (endAt: number): boolean => hadRecentFault(moment, endAt, roleAt) && moment.at < settledAt(moment, ghost.faults.any);
   const leader = role === 'LEADING' ? null : workingLeaderOf(moment, server);
   // Each learner has its own LearnerHandler, so what happens to the other learners can't cost it its leader.
@@ -50,6 +51,10 @@ export function isRoleLossJustified(moment: FailureContext, server: ServerGhost,
   if (why === 'epoch-older') return ghost.servers.some((other) => other !== undefined && other.acceptedEpoch > server.currentEpoch);
   if (why === 'processor-failed' && counterOf(server.lastBroadcast) + 1 >= spec.zoo.maxCounter) return true;
   return ghost.servers.some((other) => other !== undefined && serverFaultHistory(past, other.node).lostAt >= roleAt);
+}
+
+function hasOutdatedConfig({ reader, config }: GhostState, { node }: ServerGhost): boolean {
+  return reader !== null && currentConfig(reader.contextOf(node)).version < config.version;
 }
 
 /** Returns the leader that a learner has joined, if it's still serving in that epoch. */

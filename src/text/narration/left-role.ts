@@ -17,6 +17,7 @@ const LEAVE_REASONS: Readonly<Record<LeaveReason, string>> = {
   'oversized-txn': 'a transaction from the leader is too long for jute.maxbuffer',
   'oversized-snapshot': "a znode in the leader's snapshot is too long for jute.maxbuffer",
   'sync-failed': 'synchronization failed',
+  'config-older': "it hasn't activated its leader's configuration",
   disk: 'its disk failed',
   'processor-failed': 'a request processor crashed',
   'counter-exhausted': 'the zxid counter has rolled over',
@@ -24,9 +25,14 @@ const LEAVE_REASONS: Readonly<Record<LeaveReason, string>> = {
   stopped: 'it is shutting down',
 };
 
+const LEADER_REASONS: Readonly<Partial<Record<LeaveReason, string>>> = {
+  'epoch-older': 'a follower has accepted a newer epoch',
+  'config-older': 'a follower has a newer configuration',
+};
+
 /** Says why a server left its role, as a clause that can follow "because". */
 export function describeLeaveReason({ role, why }: { readonly role: string; readonly why: LeaveReason }): string {
-  return role === 'LEADING' && why === 'epoch-older' ? 'a follower has accepted a newer epoch' : LEAVE_REASONS[why];
+  return (role === 'LEADING' ? LEADER_REASONS[why] : undefined) ?? LEAVE_REASONS[why];
 }
 
 export function describeLeftRole({ role, why }: Extract<ZabNote, { type: 'left-role' }>): string {

@@ -38,6 +38,7 @@ const AWAITED: Readonly<Record<LeaveReason, 'leader' | 'quorum' | null>> = {
   'no-old-quorum': null,
   'leader-lost': null,
   'epoch-older': null,
+  'config-older': null,
   'bad-packet': null,
   'unreadable-txn': null,
   'oversized-txn': null,

@@ -38,7 +38,7 @@ export interface Activation {
 
 interface ProposedConfig {
   readonly zxid: Zxid;
-  /** Whether the QuorumPeer thread waits for its file. */
+  /** Whether another thread waits for its file. */
   readonly isAwaited: boolean;
 }
 
@@ -76,6 +76,8 @@ export interface LeaderState {
   connectingFollowers: number[];
   /** Later epoch that a learner has accepted (DISC-13); -1 if none. */
   newerEpoch: number;
+  /** Whether it has refused a learner with a newer configuration since it began to serve (DISC-09). */
+  knowsNewerConfig: boolean;
   /** Thread that writes acceptedEpoch, and so holds the monitor of connectingFollowers; -1 if none. */
   epochWriter: ThreadId;
   /** The leader's own history, which must not be older than a learner's (DISC-20). */
@@ -126,7 +128,17 @@ export interface LeaderState {
 }
 
 /** Position of a LearnerHandler's reader thread. */
-export type HandlerStage = 'info' | 'epoch' | 'ack-epoch' | 'epoch-ack' | 'sync' | 'first-ack' | 'newleader-ack' | 'startup' | 'main';
+export type HandlerStage =
+  | 'info'
+  | 'epoch'
+  | 'ack-epoch'
+  | 'epoch-ack'
+  | 'config-lock'
+  | 'sync'
+  | 'first-ack'
+  | 'newleader-ack'
+  | 'startup'
+  | 'main';
 
 export interface LearnerHandlerState {
   readonly key: number;
@@ -174,13 +186,15 @@ export interface LearnerHandlerState {
 export const LEADER = makePartKind<LeaderState>('leader', {
   copy: copyLeader,
   // `proposing` follows from the threads' states.
-  skip: ['waitDeadline', 'tick', 'ref', 'allowedToCommit', 'activation', 'proposing', 'joint'],
+  skip: ['waitDeadline', 'tick', 'ref', 'allowedToCommit', 'activation', 'proposing', 'joint', 'knowsNewerConfig'],
   essence: withReconfig,
 });
 
 /** Adds the reconfiguration fields to the key that identifies this state, but only if there is a reconfiguration. */
 function withReconfig(part: LeaderState): unknown {
-  const { allowedToCommit, activation, outstandingProposals } = part;
+  const { allowedToCommit, activation, outstandingProposals, knowsNewerConfig } = part;
+  if (knowsNewerConfig) return [withReconfig({ ...part, knowsNewerConfig: false })];
+
   const isUsual = allowedToCommit && activation === null && outstandingProposals.every(({ joint }) => joint === null);
   return isUsual ? part : [part, allowedToCommit, activation, ...outstandingProposals.map(({ joint }) => joint && [joint.old, joint.next])];
 }
@@ -196,6 +210,7 @@ function copyLeader(part: LeaderState): LeaderState {
     waitingForNewEpoch: part.waitingForNewEpoch,
     connectingFollowers: part.connectingFollowers.slice(),
     newerEpoch: part.newerEpoch,
+    knowsNewerConfig: part.knowsNewerConfig,
     epochWriter: part.epochWriter,
     summary: part.summary,
     electingFollowers: part.electingFollowers.slice(),
@@ -270,6 +285,7 @@ export function makeLeaderState(incarnation: number): LeaderState {
     waitingForNewEpoch: true,
     connectingFollowers: [],
     newerEpoch: -1,
+    knowsNewerConfig: false,
     epochWriter: -1,
     summary: { currentEpoch: -1, lastZxid: noZxid },
     electingFollowers: [],

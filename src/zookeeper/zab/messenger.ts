@@ -5,6 +5,7 @@
 import { assert } from '../../base/assert.ts';
 import { own, peek } from '../../base/parts.ts';
 import { threadId, type Effect, type Item } from '../../base/step.ts';
+import { beginAdopting, endAdopting } from './config-lock.ts';
 import type { ZabContext } from './context.ts';
 import { continueWith, electionInputOf, type ElectionItem } from './election-item.ts';
 import type { ReceivedNotification } from './election-state.ts';
@@ -41,6 +42,8 @@ export function stepWorkerSender(ctx: ZabContext, item: Item): void {
  */
 export function stepWorkerReceiver(ctx: ZabContext, item: Item): void {
   const input = electionInputOf(item);
+  endAdopting(ctx);
+
   switch (input.type) {
     case 'offer':
       offer(ctx, input.heard);
@@ -84,6 +87,7 @@ function adoptConfig(ctx: ZabContext, config: QuorumConfig): boolean {
   const isLooking = peek(ctx.parts, ctx.refs.peer).state === 'LOOKING';
   if (config.version <= before.version || !(isLooking || ctx.decide.zab.takesConfigWhileLed)) return false;
   processReconfig(ctx, config, null);
+  beginAdopting(ctx);
   if (isSameConfig(before, config)) return false;
   own(ctx.parts, ctx.refs.election).restarts = true;
   ctx.effects.push({ type: 'signal', condition: FLE_RECVQUEUE });

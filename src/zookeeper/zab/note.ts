@@ -207,6 +207,7 @@ export type LeaveReason =
   | 'no-connection'
   | 'no-quorum-port'
   | 'epoch-older'
+  | 'config-older' // than a learner's, or than the one that the leader's next configuration follows
   | 'bad-packet'
   | 'unreadable-txn' // ZOOKEEPER-2623
   | 'oversized-txn' // ZOOKEEPER-4306

@@ -8,7 +8,8 @@ import { LEARNER, makeLearnerState, makeSyncThreadState, SYNC_THREAD } from './l
 
 export const QUORUM_PEER_PART = makePartKind<QuorumPeerState>('quorum-peer', {
   copy: copyPeer,
-  skip: ['incarnation', 'quorumVerifier', 'lastSeenQuorumVerifier', 'reconfigFlag'],
+  // `adopting` follows from the threads' states.
+  skip: ['incarnation', 'quorumVerifier', 'lastSeenQuorumVerifier', 'reconfigFlag', 'adopting'],
   essence: withMembers,
 });
 
@@ -36,6 +37,7 @@ function copyPeer(part: QuorumPeerState): QuorumPeerState {
     quorumVerifier: part.quorumVerifier,
     lastSeenQuorumVerifier: part.lastSeenQuorumVerifier,
     reconfigFlag: part.reconfigFlag,
+    adopting: part.adopting,
   };
 }
 
@@ -59,6 +61,7 @@ export function makeQuorumPeer(): QuorumPeerState {
     quorumVerifier: null,
     lastSeenQuorumVerifier: null,
     reconfigFlag: false,
+    adopting: null,
   };
 }
 

@@ -5,6 +5,7 @@
 import { assert } from '../../base/assert.ts';
 import { own, peek, replace } from '../../base/parts.ts';
 import { threadId, type Item } from '../../base/step.ts';
+import { waitToTakeRole } from './config-lock.ts';
 import type { ZabContext } from './context.ts';
 import { makeDatabase } from './database.ts';
 import { assignEpoch, isEpochWritten } from './epoch-file.ts';
@@ -17,7 +18,7 @@ import { makeQuorumPeer } from './peer-state.ts';
 import { startPurgeTask } from './purge-task.ts';
 import { isParticipant, loadConfig } from './quorum-config.ts';
 import { awaitReadOnly, endReadOnly, rememberServedZxid } from './read-only.ts';
-import { lastLoggedZxid, loadDatabase } from './recovery.ts';
+import { isFailedSnapshotSync, lastLoggedZxid, loadDatabase } from './recovery.ts';
 import { beginStandalone, stepStandalone } from './standalone.ts';
 import { QUORUM_PEER } from './thread-kinds.ts';
 import { setZabState } from './zab-state.ts';
@@ -39,11 +40,15 @@ export function bootQuorumPeer(ctx: ZabContext): void {
 export function stepQuorumPeer(ctx: ZabContext, input: Item): void {
   const { stage } = peek(ctx.parts, ctx.refs.peer);
   if (input.type === 'interrupted') own(ctx.parts, ctx.refs.peer).stopping = true;
+  if (stage !== 'boot' && isFailedSnapshotSync(input) && !ctx.config.lacks.has('durable-reload')) return exit(ctx, 'snapshot-failed');
+
   switch (stage) {
     case 'boot':
       return boot(ctx, input);
     case 'looking':
       return look(ctx, input);
+    case 'config-lock':
+      return input.type === 'interrupted' ? exit(ctx, 'stopped') : beginElectedRole(ctx);
     case 'role':
       if (input.type === 'role-ended') return onRoleEnded(ctx);
       return input.type === 'take-role' ? beginRole(ctx) : stepRole(ctx, input);
@@ -96,7 +101,12 @@ function startLooking(ctx: ZabContext): void {
 function look(ctx: ZabContext, input: Item): void {
   if (input.type === 'look') return startLooking(ctx);
   if (input.type === 'interrupted') return exit(ctx, 'stopped');
-  if (stepLookForLeader(ctx, input)) beginRole(ctx);
+  if (stepLookForLeader(ctx, input)) beginElectedRole(ctx);
+}
+
+function beginElectedRole(ctx: ZabContext): void {
+  if (waitToTakeRole(ctx)) own(ctx.parts, ctx.refs.peer).stage = 'config-lock';
+  else beginRole(ctx);
 }
 
 function beginRole(ctx: ZabContext): void {

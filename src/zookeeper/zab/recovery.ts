@@ -4,6 +4,7 @@
  */
 import { assert } from '../../base/assert.ts';
 import { own, peek } from '../../base/parts.ts';
+import { isFailure, type Item } from '../../base/step.ts';
 import { counterOf, epochOf, noZxid, type Zxid } from '../../base/zxid.ts';
 import type { ZabContext } from './context.ts';
 import { addCommittedProposal, clearDatabase } from './database.ts';
@@ -131,15 +132,25 @@ export function fastForward(ctx: ZabContext): void {
  * process.
  */
 export function lastLoggedZxid(ctx: ZabContext): Zxid {
-  if (!peek(ctx.parts, ctx.refs.database).initialized) {
-    if (!restoreDatabase(ctx)) {
-      ctx.effects.push({ type: 'exit', reason: 'database-not-loaded' });
-      return noZxid;
-    }
-    // Fsync any snapshot whose last transaction is missing from the log, because its earlier fsync may have failed.
-    syncRecovered(ctx, snapshotsAheadOfLog(ctx));
+  return reloadIfCleared(ctx, true) ? peek(ctx.parts, ctx.refs.database).lastProcessedZxid : noZxid;
+}
+
+/** Returns false, and ends the process, if the database is cleared and can't be loaded. */
+export function reloadIfCleared(ctx: ZabContext, syncsSnapshot: boolean): boolean {
+  if (peek(ctx.parts, ctx.refs.database).initialized) return true;
+  if (!restoreDatabase(ctx)) {
+    ctx.effects.push({ type: 'exit', reason: 'database-not-loaded' });
+    return false;
   }
-  return peek(ctx.parts, ctx.refs.database).lastProcessedZxid;
+
+  // Fsync any snapshot whose last transaction is missing from the log, because its earlier fsync may have failed.
+  if (syncsSnapshot) syncRecovered(ctx, snapshotsAheadOfLog(ctx));
+  return true;
+}
+
+/** Whether the input reports that a snapshot's fsync has failed. The server's history may then have a hole after a power loss. */
+export function isFailedSnapshotSync(input: Item): boolean {
+  return isFailure(input) && input.effect.type === 'fsync' && input.effect.files.some((file) => file.startsWith('snapshot.'));
 }
 
 /**

@@ -114,7 +114,7 @@ test('the narration says why that server exits', async () => {
 });
 
 test.for(['fixed', '3.5.5', 'master'])('%s proposes nothing between committing a configuration and announcing it', (preset) => {
-  const text = readFileSync('test/zookeeper/zab/lost-writes/write-during-activation.yaml', 'utf8');
+  const text = readFileSync('test/zookeeper/zab/broken-premises/write-during-activation.yaml', 'utf8');
   const proposesWhileSaving = (source: string): boolean => {
     const run = openRun(parseScenario(source, 'run'), { preset });
     let isSaving = false;

@@ -28,7 +28,6 @@ import {
   give,
   LINK,
   losePower,
-  makeTxn,
   notesOf,
   receive,
   runThread,

@@ -28,7 +28,7 @@ export interface BroadcastDecisions {
   readonly needsBothQuorums: boolean;
   /**
    * Whether such a proposal keeps waiting for the old voters after the reconfiguration has committed, even if too few of them still follow
-   * (Leader.propose, RCFG-15). Otherwise the leader steps down.
+   * (Leader.propose, RCFG-15), and whether a reconfiguration keeps waiting for observers, which ack nothing. Otherwise the leader steps down.
    * @safe Stepping down commits nothing. The write's fate is left to the next election, as after a crash.
    */
   readonly waitsForLostOldQuorum: boolean;

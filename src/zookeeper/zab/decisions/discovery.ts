@@ -41,8 +41,8 @@ export interface DiscoveryDecisions {
    */
   readonly freezesEpochBeforeFile: boolean;
   /**
-   * Whether a leader steps down for a learner that has accepted a later epoch (DISC-13). In ZooKeeper such a learner cannot join until another
-   * election.
+   * Whether a leader steps down for a learner that has accepted a later epoch, or has a newer configuration (DISC-09, DISC-13). In ZooKeeper such a
+   * learner cannot join until another election.
    * @safe A leader may step down at any time, and a higher epoch only outranks more promises.
    */
   readonly stepsDownForNewerEpoch: boolean;
