@@ -5,7 +5,8 @@ import { notesOf } from '../../src/actions/note.ts';
 import { BUG_FREE_DECISIONS } from '../../src/ensemble/spec.ts';
 import type { World } from '../../src/kernel/world.ts';
 import { huntedProperties, runHuntPlan } from '../../src/search/hunt/hunt-run.ts';
-import { DEFAULT_STRATEGY, listHuntPlans, recoveryCheckOf, takesWalks } from '../../src/search/strategies/strategy.ts';
+import { DEFAULT_STRATEGY, listHuntPlans, recoveryCheckOf } from '../../src/search/strategies/strategy.ts';
+import { listWalkKinds } from '../../src/search/hunt/campaign.ts';
 import { runWalkBatch } from '../../src/search/walk/batch.ts';
 import { CLIENT_RESULTS } from '../../src/search/effect/run-hash.ts';
 import { mutantSwitch } from './switch.ts';
@@ -20,9 +21,9 @@ function run({ seed, mutant }: MutantTask): MutantRunResult {
   };
   try {
     const runs = listHuntPlans(DEFAULT_STRATEGY, seed).map((plan) => runHuntPlan(plan, BUG_FREE_DECISIONS, { stops: true, onEvent }));
-    if (takesWalks(DEFAULT_STRATEGY, seed)) {
+    for (const kind of listWalkKinds({ strategy: DEFAULT_STRATEGY }, seed)) {
       const properties = huntedProperties(recoveryCheckOf(DEFAULT_STRATEGY));
-      runs.push(...runWalkBatch(seed, BUG_FREE_DECISIONS, { ensemble: null, properties, onEvent }).walks);
+      runs.push(...runWalkBatch(seed, BUG_FREE_DECISIONS, { kind, ensemble: null, properties, onEvent }).walks);
     }
 
     const violation = runs.flatMap(({ violations }) => violations)[0]?.violation ?? null;

@@ -109,7 +109,7 @@ export type BugId =
 export type InvariantId =
   | 'I-LEAD' | 'I-INT' | 'I-AGR' | 'I-LOSS' | 'I-UNC' | 'I-PO' | 'I-LOG' | 'I-DIG' | 'I-REC' | 'I-TREE' | 'I-CODE' | 'I-FIFO'
   | 'I-MONO' | 'I-WORD' | 'I-WLOST' | 'I-EPH' | 'I-SESS' | 'I-EXP' | 'I-CFG' | 'I-BOOT' | 'I-LIVE' | 'I-MUTEX' | 'I-RECIPE' | 'I-LIN'
-  | 'I-SYNC' | 'I-DUR' | 'I-REF' | 'I-CAUSE' | 'I-RULE' | 'I-SPEC' | 'I-WORK' | 'I-APP' | 'I-TIME' | 'I-STUCK' | 'I-LEASE'
+  | 'I-SYNC' | 'I-DUR' | 'I-REF' | 'I-CAUSE' | 'I-RULE' | 'I-SPEC' | 'I-WORK' | 'I-APP' | 'I-TIME' | 'I-STUCK' | 'I-LEASE' | 'I-PREM'
   | (string & {});
 
 /** One of ZooKeeper's error codes. */

@@ -12,7 +12,7 @@ export interface ScenarioOptions<Name extends string = string> {
   readonly seed?: string | number;
   /** ZooKeeper release to simulate, with its known bugs. Default: fixed, which has none. */
   readonly preset?: Preset;
-  /** Extra invariants to check: I-SYNC, which ZooKeeper doesn't guarantee, or I-DUR, I-REF, I-CAUSE, I-RULE, I-SPEC, I-WORK, I-TIME, I-STUCK, and I-LEASE, which hunts check. */
+  /** Extra invariants to check: I-SYNC, which ZooKeeper doesn't guarantee, or I-DUR, I-REF, I-CAUSE, I-RULE, I-SPEC, I-WORK, I-TIME, I-STUCK, I-LEASE, and I-PREM, which hunts check. */
   readonly check?: InvariantId | ReadonlyArray<InvariantId>;
   /** `fine` schedules every event separately. `coarse` runs an event's consequences right after it. */
   readonly mode?: 'fine' | 'coarse';

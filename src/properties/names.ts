@@ -44,6 +44,7 @@ export const INVARIANT_NAMES: Readonly<Record<PropertyId, InvariantNames>> = {
   'I-TIME': { name: 'leader-timeouts', title: 'leaders keep their time limits' },
   'I-STUCK': { name: 'intact-quorum', title: 'an intact quorum makes progress' },
   'I-LEASE': { name: 'session-leases', title: 'sessions keep their time limits' },
+  'I-PREM': { name: 'fix-premises', title: "the fixes' premises hold" },
 };
 
 const isInvariantId = (id: string): id is PropertyId => Object.hasOwn(INVARIANT_NAMES, id);

@@ -151,7 +151,16 @@ test(
     });
     expect(flaws).toEqual([]);
     // The tests of applications' hunts explain I-APP.
-    expect(PROPERTY_IDS.filter((id) => !covered.has(id))).toEqual(['I-CAUSE', 'I-RULE', 'I-SPEC', 'I-WORK', 'I-APP', 'I-TIME', 'I-LEASE']);
+    expect(PROPERTY_IDS.filter((id) => !covered.has(id))).toEqual([
+      'I-CAUSE',
+      'I-RULE',
+      'I-SPEC',
+      'I-WORK',
+      'I-APP',
+      'I-TIME',
+      'I-LEASE',
+      'I-PREM',
+    ]);
   },
 );
 

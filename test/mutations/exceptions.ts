@@ -43,6 +43,7 @@ export const UNBROKEN: Readonly<Record<string, string>> = {
   'I-APP': "an application's own mistakes violate it, as in test/programs",
   'I-TIME': 'only hunts check it by default, and test/properties/leader-timeouts.test.ts breaks it',
   'I-LEASE': 'only hunts check it by default, and test/properties/session-promises.ts breaks it',
+  'I-PREM': 'only hunts check it by default, and test/properties/fix-premises.slow.test.ts breaks it',
 };
 
 /** Decision points that no mutation changes, with their purpose. */

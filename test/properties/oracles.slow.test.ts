@@ -22,6 +22,7 @@ const OF_HISTORIES: readonly PropertyId[] = [
   'I-TIME',
   'I-STUCK',
   'I-LEASE',
+  'I-PREM',
 ];
 const OWN_IDS = PROPERTY_IDS.filter((id) => !OF_HISTORIES.includes(id));
 const RUNS = 300;

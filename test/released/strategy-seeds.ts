@@ -11,7 +11,7 @@ export function summarizeSeed(strategy: StrategyName, seed: number) {
   // A batch's last walk depends on all the others.
   const { events, virtualUs, acts } =
     strategy === 'walks'
-      ? runWalkBatch(seed, decisions, { ensemble: null, properties: huntedProperties('all sessions') }).last.result
+      ? runWalkBatch(seed, decisions, { kind: 'interrupting', ensemble: null, properties: huntedProperties('all sessions') }).last.result
       : runHuntPlan(makeHuntPlan(strategy, String(seed)), decisions, {});
   return { strategy, seed, events, virtualUs, actionTimes: hashString(acts.map(({ at }) => at).join()) };
 }

@@ -28,7 +28,7 @@ describe('planted bugs', () => {
   });
 
   test('bugs are selected by set or by ID, and an unknown name is refused', () => {
-    expect(['tuning', 'unseen'].map((set) => readPlantedBugs([set]).length)).toEqual([19, 30]);
+    expect(['tuning', 'unseen'].map((set) => readPlantedBugs([set]).length)).toEqual([20, 30]);
     expect(readPlantedBugs(['failed-log']).map(({ id }) => id)).toEqual(['failed-log']);
     expect(() => readPlantedBugs(['tuning', 'nope'])).toThrow('"nope"');
   });

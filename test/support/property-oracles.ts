@@ -125,6 +125,7 @@ const ORACLES: Readonly<
       | 'I-TIME'
       | 'I-STUCK'
       | 'I-LEASE'
+      | 'I-PREM'
     >,
     Oracle
   >

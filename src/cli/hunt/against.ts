@@ -7,6 +7,7 @@ import { assert } from '../../base/assert.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { compareTrace, sumEditEffects } from '../../search/effect/effect.ts';
+import { hasFailingWalks, type HuntSettings } from '../../search/hunt/campaign.ts';
 import type { ChunkReport } from '../../search/hunt/chunk.ts';
 import type { StrategyName } from '../../search/strategies/strategy.ts';
 import { againstError, findLauncher } from '../explain/against/other-build.ts';
@@ -30,8 +31,17 @@ export const OLDER_DEFAULT = 'varied' satisfies StrategyName;
 /** The other checkout could repeat the hunt with OLDER_DEFAULT. */
 export class MissingStrategyError extends InputError {}
 
-/** The other checkout has the default strategy, but from before it took walks. */
-export class MissingWalksError extends Error {}
+type SkippedWalks = Pick<HuntSettings, 'skipsWalks' | 'skipsFailingSteps'>;
+
+/** The other checkout has the strategy, but from before it took some of its walks. Those would pass for the edit's effect. */
+export class MissingWalksError extends Error {
+  readonly skips: SkippedWalks;
+
+  constructor(walks: string, skips: SkippedWalks) {
+    super(`The other checkout doesn't take ${walks}`);
+    this.skips = skips;
+  }
+}
 
 const hashedReport = z.looseObject({ hashes: z.array(z.string()).min(1) });
 
@@ -72,7 +82,10 @@ export async function openOtherCheckout(folder: string, { settings, jobs }: Hunt
     }
 
     const addsWalks = settings.strategy === 'thorough' && settings.skipsWalks !== true;
-    if (addsWalks && (await crashes('walks')) && !(await crashes(settings.strategy))) throw new MissingWalksError();
+    if (addsWalks && (await crashes('walks')) && !(await crashes(settings.strategy)))
+      throw new MissingWalksError('walks', { skipsWalks: true });
+    if (hasFailingWalks(settings) && !(await failsSteps(hashRuns)))
+      throw new MissingWalksError('walks that make a step fail', { skipsFailingSteps: true });
   } catch (error) {
     await pool.close();
     throw error;
@@ -85,4 +98,21 @@ export async function openOtherCheckout(folder: string, { settings, jobs }: Hunt
     return { ...report, totals: { ...report.totals, against } };
   };
   return { compare, close: pool.close };
+}
+
+/** A build that lacks those walks also ignores the setting that leaves them out. */
+async function failsSteps(hashRuns: (task: HuntTask) => Promise<string[]>): Promise<boolean> {
+  const hashWalks = async (skipsFailingSteps: boolean): Promise<string> => {
+    const settings: HuntSettings = {
+      preset: 'fixed',
+      mutations: [],
+      without: [],
+      strategy: 'walks',
+      properties: ['I-LEAD'],
+      ensemble: null,
+    };
+    const hashes = await hashRuns({ settings: { ...settings, skipsFailingSteps }, code: null, first: 1, last: 1, wantsHashes: true });
+    return hashes.join();
+  };
+  return (await hashWalks(true)) !== (await hashWalks(false));
 }

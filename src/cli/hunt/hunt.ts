@@ -58,8 +58,8 @@ export async function huntCommand(named: string | undefined, flags: HuntFlags, t
   const settings = inheritSettings(options, flags, earlier);
   const outcome = await runWholeHunt({ ...options, settings }, target.code, folder, terminal).catch((error: unknown) => {
     if (error instanceof MissingWalksError) {
-      terminal.err("The other checkout doesn't take walks, so this hunt leaves them out.\n");
-      return runWholeHunt({ ...options, settings: { ...settings, skipsWalks: true } }, target.code, folder, terminal);
+      terminal.err(`${error.message}, so this hunt leaves them out.\n`);
+      return runWholeHunt({ ...options, settings: { ...settings, ...error.skips } }, target.code, folder, terminal);
     }
 
     const isStrategyChosen = flags.strategy !== undefined || earlier !== null;
@@ -93,6 +93,8 @@ function inheritSettings({ settings }: HuntOptions, flags: HuntFlags, earlier: H
     skipsSpecification: earlier?.checksSpecification === false,
     skipsTimeouts: earlier?.checksTimeouts === false,
     skipsLeases: earlier?.checksLeases === false,
+    skipsPremises: earlier?.checksPremises === false,
+    skipsFailingSteps: earlier?.failsSteps === false,
     skipsFirstStart: earlier?.disturbsFirstStart === false,
   };
 }

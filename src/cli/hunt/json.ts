@@ -142,6 +142,10 @@ export const huntJson = z.strictObject({
   checksTimeouts: z.boolean().default(false),
   /** The same for I-LEASE. */
   checksLeases: z.boolean().default(false),
+  /** The same for I-PREM. */
+  checksPremises: z.boolean().default(false),
+  /** Whether some walks made a step fail. A hunt that began without those is resumed without them. */
+  failsSteps: z.boolean().default(false),
   /** Whether extra runs injected faults during an application's first start. A hunt that began without them is resumed without them. */
   disturbsFirstStart: z.boolean().default(false),
   /** Ensemble, network and clients of the scenario under test; null when they were random. */

@@ -112,6 +112,8 @@ function mergeReports(first: HuntJson, hunts: readonly HuntJson[]): HuntJson {
     checksSpecification: hunts.every(({ checksSpecification }) => checksSpecification),
     checksTimeouts: hunts.every(({ checksTimeouts }) => checksTimeouts),
     checksLeases: hunts.every(({ checksLeases }) => checksLeases),
+    checksPremises: hunts.every(({ checksPremises }) => checksPremises),
+    failsSteps: hunts.every(({ failsSteps }) => failsSteps),
     disturbsFirstStart: hunts.every(({ disturbsFirstStart }) => disturbsFirstStart),
     seeds,
     found: [...found.values()],

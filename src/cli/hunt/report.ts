@@ -1,7 +1,7 @@
 /** Reports the result of a hunt as text, JSON and JUnit XML. */
 import { formatCount, pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
-import { checkedProperties } from '../../search/hunt/campaign.ts';
+import { checkedProperties, hasFailingWalks } from '../../search/hunt/campaign.ts';
 import { PROPERTY_IDS, PROPERTIES_BY_ID } from '../../properties/catalog.ts';
 import { invariantLabel } from '../../properties/names.ts';
 import { VERSION } from '../../base/version.ts';
@@ -57,6 +57,8 @@ export function buildHuntJson(hunt: Hunt, canary: CanaryResult, seeds: HuntJson[
     checksSpecification: checkedProperties(settings).includes('I-SPEC'),
     checksTimeouts: settings.script === undefined && checkedProperties(settings).includes('I-TIME'),
     checksLeases: !isApplicationHunt && checkedProperties(settings).includes('I-LEASE'),
+    checksPremises: !isApplicationHunt && checkedProperties(settings).includes('I-PREM'),
+    failsSteps: hasFailingWalks(settings),
     disturbsFirstStart: isApplicationHunt && settings.skipsFirstStart !== true,
     given: settings.ensemble === null ? null : { ...settings.ensemble.head },
     ...(settings.script === undefined ? {} : { script: settings.script }),

@@ -53,10 +53,11 @@ export function againstFlag({ against = 'CHECKOUT' }: HuntRequest): string {
   return `--against ${shellQuote(against)}`;
 }
 
-/** Returns the invariants that had nothing to check. I-STUCK and I-LEASE count only for the hunts that check them. */
-export function listIdleInvariants({ properties, strategy, exercised, checksLeases }: HuntJson): string[] {
+/** Returns the invariants that had nothing to check. The newer ones count only for the hunts that check them. */
+export function listIdleInvariants({ properties, strategy, exercised, checksLeases, checksPremises }: HuntJson): string[] {
   const known = findStrategy(strategy);
   const checksStuck = known !== null && recoveryCheckOf(known) === 'all sessions';
-  const hunted = FAULT_SEARCH_PROPERTIES.filter((id) => (id !== 'I-STUCK' || checksStuck) && (id !== 'I-LEASE' || checksLeases));
+  const isChecked: Readonly<Record<string, boolean>> = { 'I-STUCK': checksStuck, 'I-LEASE': checksLeases, 'I-PREM': checksPremises };
+  const hunted = FAULT_SEARCH_PROPERTIES.filter((id) => isChecked[id] !== false);
   return (properties.length > 0 ? properties : hunted).filter((id) => exercised[id] === undefined);
 }

@@ -204,6 +204,18 @@ const LABELS_BY_INVARIANT: { readonly [Id in PropertyId]: (violation: ViolationF
       'expiry-ignored': { headline: "A client ignored its session's expiry", node: 'ignored expiry' },
       'closed-handle': { headline: 'A closed client tried to reconnect', node: 'reconnects' },
     })[kind],
+  'I-PREM': ({ kind, operands }) => ({
+    headline: {
+      'uninformed-quorum': 'A leader relied on voters that lack their configuration',
+      'skipped-config': 'A server skipped a configuration',
+      'unsaved-config': "A server went on under a configuration that it hadn't saved",
+      'unproven-log': "A leader trusts a log that isn't the committed history",
+      'cut-committed': 'A truncation left a committed write without a quorum',
+      'cut-acked': 'A server truncated a write whose ack still counts',
+    }[kind],
+    zxids: [operands.zxid],
+    node: 'unsafe state',
+  }),
   'I-RULE': ruleLabels,
   'I-SPEC': ({ operands: { firing } }) => ({ headline: 'A server broke a rule of Zab', zxids: [firing.zxid], node: 'broke a rule' }),
 };

@@ -130,6 +130,7 @@ function makeRunner({ file, text }: PublicScenario): SeedRunner {
     properties: [],
     ensemble: null,
     skipsLeases: true,
+    skipsPremises: true,
     skipsFirstStart: true,
   });
 }

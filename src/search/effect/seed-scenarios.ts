@@ -8,7 +8,7 @@ import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { continueAtRandom } from '../from-script/random-continuation.ts';
 import { scriptRunOptions } from '../from-script/script-seeds.ts';
 import { playScript } from '../from-script/starting-point.ts';
-import { checkedProperties, hasWalks, type HuntSettings } from '../hunt/campaign.ts';
+import { checkedProperties, listWalkKinds, type HuntSettings } from '../hunt/campaign.ts';
 import { actionsToScriptLines, runWithoutFailedLines, scenarioHeader } from '../hunt/counterexample.ts';
 import { runHuntPlan, type HuntRunResult } from '../hunt/hunt-run.ts';
 import { decisionsForBugs, selectedMutations } from '../hunt/required-mutations.ts';
@@ -17,6 +17,7 @@ import { withMutations } from '../shrink/mutations.ts';
 import type { HuntPlan, TimedAction } from '../strategies/plan.ts';
 import { listHuntPlans, strategyForScript } from '../strategies/strategy.ts';
 import { runWalkBatch } from '../walk/batch.ts';
+import type { WalkKind } from '../walk/vocabulary.ts';
 
 /** Each scenario is written on demand, because that takes a run. */
 export interface SeedScenarios {
@@ -37,12 +38,13 @@ export function listSeedScenarios(settings: HuntSettings, seed: number): SeedSce
 
   const plans = listHuntPlans(settings.strategy, seed, settings.ensemble);
   const all = plans.map((plan) => listPlanScenarios(plan, settings));
-  const walks = hasWalks(settings, seed) ? listWalkScenarios(settings, seed) : [];
+  const walks = listWalkKinds(settings, seed).flatMap((kind) => listWalkScenarios(settings, seed, kind));
   return { runs: all.flatMap(({ runs }) => runs), forks: [...all.flatMap(({ forks }) => forks), ...walks] };
 }
 
-function listWalkScenarios(settings: HuntSettings, seed: number): SeedScenarios['forks'] {
+function listWalkScenarios(settings: HuntSettings, seed: number, kind: WalkKind): SeedScenarios['forks'] {
   const { walks } = runWalkBatch(seed, decisionsForBugs(settings), {
+    kind,
     ensemble: settings.ensemble,
     properties: checkedProperties(settings),
   });

@@ -82,7 +82,7 @@ export function scriptRunOptions(scenario: Scenario, settings: HuntSettings) {
   const bugs = selectedMutations(settings).map(({ id }) => id);
   // A preset is kept while it's whole, because listed bugs also apply to servers that have their own release.
   const { preset, mutations } = without.length === 0 ? settings : { preset: 'fixed', mutations: bugs };
-  return { preset, mutations, check: properties.length > 0 ? properties : scriptHuntProperties(scenario, settings.skipsLeases) };
+  return { preset, mutations, check: properties.length > 0 ? properties : scriptHuntProperties(scenario, settings) };
 }
 
 function counterexampleDocument(scenario: Scenario, { clicks }: ContinuedRun, { property, at }: Violation): PlainMapping {

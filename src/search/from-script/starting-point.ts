@@ -49,11 +49,17 @@ export function shareStartingPoint(): <T>(play: () => StartingPoint, use: (start
 /** Invariants that excuse a delay only after a fault. An overloaded machine needs none. */
 const DEADLINE_PROPERTIES: readonly PropertyId[] = ['I-CAUSE', 'I-RULE'];
 
+interface SkippedChecks {
+  readonly skipsLeases?: boolean;
+  readonly skipsPremises?: boolean;
+}
+
 /** Returns the invariants that a hunt from this scenario checks by default. I-WORK would need an acceptance phase, and I-TIME and I-STUCK are newer. */
-export function scriptHuntProperties({ document }: Scenario, skipsLeases = false): readonly string[] {
+export function scriptHuntProperties({ document }: Scenario, skips: SkippedChecks = {}): readonly string[] {
   // An application's author needs to know when ZooKeeper breaks a guarantee, not when it breaks an internal rule.
   if (isApplication(document)) return document.check ?? [];
   const skipped = ['I-WORK', 'I-TIME', 'I-STUCK', ...(document.hardware === undefined ? [] : DEADLINE_PROPERTIES)];
-  if (skipsLeases) skipped.push('I-LEASE');
+  if (skips.skipsLeases === true) skipped.push('I-LEASE');
+  if (skips.skipsPremises === true) skipped.push('I-PREM');
   return [...FAULT_SEARCH_PROPERTIES.filter((id) => !skipped.includes(id)), ...(document.check ?? [])];
 }

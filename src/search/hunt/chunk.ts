@@ -4,7 +4,7 @@ import { minimizeBlame } from './blame.ts';
 import {
   addEffectCounts,
   addRunToTotals,
-  hasWalks,
+  listWalkKinds,
   makeHuntTotals,
   makeSeedRunner,
   type Counterexample,
@@ -62,7 +62,7 @@ export interface ChunkHost {
 
 export function runChunk({ settings, first, last, wantsHashes = false }: ChunkTask, { now, supervise, onRun }: ChunkHost): ChunkReport {
   const start = now();
-  const isLong = (seed: number): boolean => settings.script !== undefined || hasWalks(settings, seed);
+  const isLong = (seed: number): boolean => settings.script !== undefined || listWalkKinds(settings, seed).length > 0;
   const attempt = (run: () => FinishedRun, seed: number): FinishedRun | AbortedRun =>
     runCatchingCrash(seed, () => supervise(run, seed, isLong(seed) ? LONG_RUN_MS : undefined));
   const { recorder, count } = makeEffectCounter(settings, wantsHashes, (run, seed) => 'result' in attempt(run, seed));

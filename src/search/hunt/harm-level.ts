@@ -4,7 +4,7 @@ import type { Counterexample, HuntSettings } from './campaign.ts';
 import { getsLongSearch } from './own-change.ts';
 
 /** Invariants that a server can violate without any effect on its clients. */
-const RULE_PROPERTIES: readonly string[] = ['I-DUR', 'I-RULE', 'I-SPEC', 'I-TIME'] satisfies PropertyId[];
+const RULE_PROPERTIES: readonly string[] = ['I-DUR', 'I-RULE', 'I-SPEC', 'I-TIME', 'I-PREM'] satisfies PropertyId[];
 
 /** Invariants whose violation a client can see: a lost write, a wrong reply or event, a lost session, or an outage. */
 export const HARM_PROPERTIES: readonly PropertyId[] = [

@@ -13,7 +13,7 @@ import type { FixedEnsemble } from '../strategies/plan.ts';
 import { bootWalk, drawWalkEnsemble, type WalkOptions } from './boot.ts';
 import { drawCheckpoint, keepIfNew, makeCheckpoints } from './checkpoints.ts';
 import { finishWalk, takeMove } from './moves.ts';
-import { drawVocabulary, type Vocabulary } from './vocabulary.ts';
+import { drawVocabulary, type Vocabulary, type WalkKind } from './vocabulary.ts';
 import { makeWalkPlan } from './walk-plan.ts';
 import { forkWalk, isOver, isTooLong, makeWalkRandom, type Walk } from './walk.ts';
 
@@ -26,6 +26,7 @@ export interface WalkBatch {
 }
 
 export interface BatchOptions extends WalkOptions, Pick<HuntRunOptions, 'situations'> {
+  readonly kind: WalkKind;
   readonly ensemble: FixedEnsemble | null;
 }
 
@@ -34,7 +35,7 @@ const BATCH_EVENTS = 100_000;
 const CONTINUATION_MOVES_MIN = 3;
 
 export function runWalkBatch(seed: number, decisions: Decisions, options: BatchOptions): WalkBatch {
-  const { properties } = options;
+  const { kind, properties } = options;
   let events = 0;
   const onEvent = (world: World): void => {
     events += 1;
@@ -46,9 +47,12 @@ export function runWalkBatch(seed: number, decisions: Decisions, options: BatchO
   const walks: HuntRunResult[] = [];
 
   for (;;) {
-    const name = `${seed}.${walks.length}`;
+    const name = kind === 'failing' ? `${seed}.failing.${walks.length}` : `${seed}.${walks.length}`;
     const below = makeWalkRandom(name);
-    const { walk: start, vocabulary } = drawCheckpoint(checkpoints, below) ?? { walk: booted, vocabulary: drawVocabulary(drawn, below) };
+    const { walk: start, vocabulary } = drawCheckpoint(checkpoints, below) ?? {
+      walk: booted,
+      vocabulary: drawVocabulary(drawn, kind, below),
+    };
     const length = start === booted ? vocabulary.length : Math.max(CONTINUATION_MOVES_MIN, Math.floor(vocabulary.length / 3));
 
     const walk = forkWalk(start);

@@ -3,7 +3,7 @@
  * thread stays frozen for whole moves, so a window of microseconds can stay open through an election.
  */
 import type { Action } from '../../actions/action.ts';
-import { unreachable } from '../../base/assert.ts';
+import { assert, unreachable } from '../../base/assert.ts';
 import { keyOf, kindOf, type ThreadId } from '../../base/step.ts';
 import { THREAD_NAMES, threadNameOf } from '../../ensemble/thread-names.ts';
 import type { EventRecord, World } from '../../kernel/world.ts';
@@ -11,6 +11,7 @@ import { SERVER_KIND_FIRST } from '../../zookeeper/server/thread-kinds.ts';
 import { makeRunObservations } from '../hunt/observations.ts';
 import { describeMessageEvent } from '../strategies/episodes.ts';
 import { pickFrom, type RandomInt } from '../strategies/plan.ts';
+import { drawFailure, findFallibleEffect, type FallibleEffect } from './failing-step.ts';
 import { crashAction } from './move-actions.ts';
 import type { Interruption, Vocabulary } from './vocabulary.ts';
 import { forkWalk, isOver, listServers, perform, settle, type Walk } from './walk.ts';
@@ -21,6 +22,8 @@ interface Step {
   readonly thread: ThreadId;
   /** Steps of one kind have the same kind of thread, input, and effect. */
   readonly kind: string;
+  /** Set only for the interruption `fail`. */
+  readonly fallible: FallibleEffect | null;
 }
 
 const SERVER_FAULTS: readonly Interruption[] = ['crash', 'crash others', 'crash all', 'isolate'];
@@ -29,10 +32,16 @@ const LASTING_EFFECTS: readonly string[] = ['send', 'append', 'fsync', 'rename',
 /** Returns whether it interrupted `play`. If not, the walk is unchanged. */
 export function interruptMove(walk: Walk, vocabulary: Vocabulary, play: (walk: Walk) => void, below: RandomInt): boolean {
   const interruption = pickFrom(below, vocabulary.interruptions);
-  const steps = rehearse(walk, play, SERVER_FAULTS.includes(interruption) ? outlastsCrash : hasNamedThread);
+  const steps = rehearse(walk, play, interruption);
   if (steps.length === 0) return false;
 
   const step = drawStep(steps, below);
+  if (interruption === 'fail') {
+    failStep(walk, step, below);
+    play(walk);
+    return true;
+  }
+
   const actions = listInterruptingActions(walk, vocabulary, interruption, step);
   perform(walk, actions, step.at);
 
@@ -46,23 +55,35 @@ export function interruptMove(walk: Walk, vocabulary: Vocabulary, play: (walk: W
 }
 
 /** Returns the servers' steps during `play`. Returns none if it violates an invariant, so that the walk does too. */
-function rehearse(walk: Walk, play: (walk: Walk) => void, isWanted: (record: EventRecord) => boolean): Step[] {
+function rehearse(walk: Walk, play: (walk: Walk) => void, interruption: Interruption): Step[] {
+  const isWanted = SERVER_FAULTS.includes(interruption) ? outlastsCrash : hasNamedThread;
   const steps: Step[] = [];
   const onEvent = (world: World): void => {
     walk.onEvent(world);
 
     const { actor, node, thread, at, input, effect } = world.record;
     const isServerStep = actor === 'thread' && walk.checker.state.ghost.servers[node] !== undefined;
-    if (!isServerStep || at <= walk.ensemble.world.now || !isWanted(world.record)) return;
+    if (!isServerStep || at <= walk.ensemble.world.now) return;
+
+    const fallible = interruption === 'fail' ? findFallibleEffect(world) : null;
+    if (interruption === 'fail' ? fallible === null : !isWanted(world.record)) return;
 
     const message = describeMessageEvent(world);
     if (message === 'sends PING' || message === 'receives PING') return;
-    steps.push({ at, node, thread, kind: `${kindOf(thread)} ${input?.type} ${effect?.type} ${message}` });
+
+    const file = fallible !== null && 'file' in fallible ? fallible.file : '';
+    steps.push({ at, node, thread, fallible, kind: `${kindOf(thread)} ${input?.type} ${effect?.type} ${message} ${file}` });
   };
 
   const fork = { ...forkWalk(walk), observations: makeRunObservations(), onEvent };
   play(fork);
   return isOver(fork) ? [] : steps;
+}
+
+function failStep(walk: Walk, { at, fallible }: Step, below: RandomInt): void {
+  assert(fallible !== null, 'a step that is to fail has an effect that can');
+  const { actions, offsetUs } = drawFailure(fallible, below);
+  perform(walk, actions, Math.max(at + offsetUs, walk.ensemble.world.now + 1));
 }
 
 /** The moment of a crash matters only where it changes what's on a disk, or on the way to another server. */
@@ -87,7 +108,12 @@ function drawGroup(steps: readonly Step[], groupOf: (step: Step) => string | num
   return steps.filter((step) => groupOf(step) === group);
 }
 
-function listInterruptingActions(walk: Walk, vocabulary: Vocabulary, interruption: Interruption, { node, thread }: Step): Action[] {
+function listInterruptingActions(
+  walk: Walk,
+  vocabulary: Vocabulary,
+  interruption: Exclude<Interruption, 'fail'>,
+  { node, thread }: Step,
+): Action[] {
   const servers = listServers(walk);
   const stall = { type: 'stall', kind: kindOf(thread), forUs: null, onlyLiving: false } as const;
 

@@ -8,7 +8,10 @@ import { pickSeveral } from './walk.ts';
 export type Move = 'request' | 'reconfig' | 'move' | 'close' | 'wait' | 'thaw' | 'kill' | 'start' | 'restart' | 'quorum' | 'split';
 
 /** What can happen at one step of a move. `freeze all` stalls that step's thread on every server with the same role. */
-export type Interruption = 'freeze' | 'freeze all' | 'crash' | 'crash others' | 'crash all' | 'isolate' | 'next move';
+export type Interruption = 'freeze' | 'freeze all' | 'crash' | 'crash others' | 'crash all' | 'isolate' | 'next move' | 'fail';
+
+/** Walks either stop a thread or a server at one of its steps, or mostly make that step fail (failing-step.ts). */
+export type WalkKind = 'interrupting' | 'failing';
 
 export interface Vocabulary {
   readonly moves: readonly Move[];
@@ -31,10 +34,12 @@ const MILD_INTERRUPTIONS: readonly Interruption[] = ['freeze', 'freeze', 'freeze
 const COMMON_OPERATIONS = ['create', 'setData', 'delete', 'getData', 'exists', 'sync', 'multi', 'createContainer', 'createTTL'] as const;
 const ALL_OPERATIONS = OPERATION_NAMES.filter((name) => name !== 'reconfig');
 
-export function drawVocabulary({ voters, observers, reconfigures }: WalkEnsemble, below: RandomInt): Vocabulary {
+export function drawVocabulary({ voters, observers, reconfigures }: WalkEnsemble, kind: WalkKind, below: RandomInt): Vocabulary {
   const servers = voters + observers;
   // Walks without elections are several times cheaper, so there are more of them. But elections are the point of having other quorums.
-  const crashes = reconfigures || voters >= 5 ? below(4) > 0 : below(4) === 0;
+  // They're also where most kinds of disk operation happen.
+  const crashes = reconfigures || voters >= 5 || kind === 'failing' ? below(4) > 0 : below(4) === 0;
+  const interruptions = crashes ? ALL_INTERRUPTIONS : MILD_INTERRUPTIONS;
 
   const moves: Move[] = ['request', 'request', 'request', ...pickSeveral(below, crashes ? SERVER_MOVES : CLIENT_MOVES, 2)];
   if (reconfigures) moves.push('reconfig', 'reconfig');
@@ -45,7 +50,7 @@ export function drawVocabulary({ voters, observers, reconfigures }: WalkEnsemble
   const usualLengths = crashes ? [8, 16] : [24];
   return {
     moves,
-    interruptions: pickSeveral(below, crashes ? ALL_INTERRUPTIONS : MILD_INTERRUPTIONS, 3),
+    interruptions: kind === 'failing' ? ['fail', 'fail', 'fail', pickFrom(below, interruptions)] : pickSeveral(below, interruptions, 3),
     workload: drawWorkload(servers, below),
     activeClients: reconfigures ? 2 : 1 + below(2),
     homes: [home, (home + distance) % servers],

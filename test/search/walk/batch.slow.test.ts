@@ -14,7 +14,8 @@ import { longBecause } from '../../support/long-test.ts';
 import { sampleWhere } from '../../support/sample.ts';
 
 const properties = huntedProperties('all sessions');
-const runBatch = (seed: number, ensemble: FixedEnsemble | null = null) => runWalkBatch(seed, BUG_FREE_DECISIONS, { ensemble, properties });
+const runBatch = (seed: number, ensemble: FixedEnsemble | null = null) =>
+  runWalkBatch(seed, BUG_FREE_DECISIONS, { kind: 'interrupting', ensemble, properties });
 
 // Only the second seed reconfigures.
 const batches = [runBatch(23), runBatch(27)];

@@ -2,7 +2,7 @@ import { cpSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { listSeedScenarios } from '../../../src/search/effect/seed-scenarios.ts';
-import { makeSeedRunner, type HuntSettings } from '../../../src/search/hunt/campaign.ts';
+import { listWalkKinds, makeSeedRunner, type HuntSettings } from '../../../src/search/hunt/campaign.ts';
 import { HUNT_STRATEGIES, takesWalks } from '../../../src/search/strategies/strategy.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
@@ -18,6 +18,15 @@ test('the default takes walks from seed 33, and no other strategy adds any', () 
   const seeds = Array.from({ length: 110 }, (_, seed) => seed);
   expect(seeds.filter((seed) => takesWalks('thorough', seed))).toEqual([33, 69, 105]);
   expect(HUNT_STRATEGIES.filter((strategy) => takesWalks(strategy, 33))).toEqual(['thorough', 'walks']);
+});
+
+test('the default adds failing steps wherever it walks, and `walks` at every fourth seed', () => {
+  const seeds = Array.from({ length: 110 }, (_, seed) => seed);
+  const failing = (settings: HuntSettings) => seeds.filter((seed) => listWalkKinds(settings, seed).includes('failing'));
+  expect(failing({ ...FIXED, strategy: 'thorough' })).toEqual([33, 69, 105]);
+  expect(failing(FIXED).slice(0, 3)).toEqual([1, 5, 9]);
+  expect(listWalkKinds(FIXED, 33)).toEqual(['interrupting', 'failing']);
+  expect(listWalkKinds({ ...FIXED, skipsFailingSteps: true }, 33)).toEqual(['interrupting']);
 });
 
 test.for([
@@ -53,7 +62,7 @@ test("a violation in a seed's earlier runs is reported as it was without walks",
 test('a hunt of 0.10.0 merges and resumes, and only its new seeds count as walked', longBecause('it takes a batch of walks'), async () => {
   const folder = newFolder();
   cpSync('test/kept/hunt-0.10.0', folder, { recursive: true });
-  const expected = { strategy: 'thorough', runs: 2, rareStates: { 'walks added': 1 } };
+  const expected = { strategy: 'thorough', runs: 2, rareStates: { 'walks added': 1 }, failsSteps: false, checksPremises: false };
 
   expect(await huntJson('--seeds 32..33 --resume --out', folder)).toMatchObject(expected);
   expect(JSON.parse((await zablab(['hunt', '--json', '--merge', 'test/kept/hunt-0.10.0', folder])).out)).toMatchObject(expected);

@@ -1,0 +1,189 @@
+/**
+ * I-PREM: the facts that Zablab's own fixes rely on are true. Each is the premise of a decision's `@safe` comment, and is checked only while every
+ * server has that fix. A false premise may need several more faults to do harm, which a hunt would rarely draw.
+ *
+ * Not checked with real clients or imported data, or once a disk has lost data or the members were edited by hand. Exercised by a new leader.
+ */
+import { endangersDurability } from '../../actions/catalog.ts';
+import type { EventNote } from '../../actions/note.ts';
+import { peek } from '../../base/parts.ts';
+import type { Zxid } from '../../base/zxid.ts';
+import type { NameLookup } from '../../ensemble/names.ts';
+import { formsQuorum } from '../../spec/quorum.ts';
+import type { ZabContext } from '../../zookeeper/zab/context.ts';
+import type { ZabDecisions } from '../../zookeeper/zab/decisions.ts';
+import { CONFIG_FILES, currentConfig, lastSeenConfig, nextConfig, readConfigFile } from '../../zookeeper/zab/quorum-config.ts';
+import type { QuorumVerifier } from '../../zookeeper/zab/quorum-verifier.ts';
+import { oldestInMemory, readLogForSync } from '../../zookeeper/zab/sync-follower.ts';
+import type { CheckState } from '../check-state.ts';
+import type { NoteOrigin, WorldReader } from '../fact.ts';
+import { countCommittedUpTo } from '../ghost/applied-history.ts';
+import { itemAt } from '../ghost/chunked-list.ts';
+import type { GhostState } from '../ghost/ghost.ts';
+import { defineInvariant } from '../property.ts';
+
+/** For each kind of violation, the decision that's false while the fix is on. */
+const FIXES = {
+  'uninformed-quorum': 'nonVoterRejectsShorterLog',
+  'skipped-config': 'skipsPendingConfig',
+  'unsaved-config': 'votesWithUnsavedConfig',
+  'unproven-log': 'readsLogAcrossHoles',
+  'cut-committed': 'cutsWhatWasAcked',
+  'cut-acked': 'cutsWhatWasAcked',
+} as const satisfies Record<string, keyof ZabDecisions>;
+
+interface Breach {
+  readonly kind: keyof typeof FIXES;
+  /** A transaction, or a configuration's version. */
+  readonly zxid: Zxid;
+}
+
+interface Finding {
+  readonly property: 'I-PREM';
+  readonly kind: Breach['kind'];
+  readonly operands: { readonly sid: number; readonly zxid: Zxid };
+}
+
+interface Memory {
+  /** The voters before the newest configuration, until a quorum of the new ones has saved it. */
+  oldVoters: QuorumVerifier | null;
+  isExcused: boolean;
+}
+
+/** The server that emitted a note. */
+interface Subject {
+  readonly ghost: GhostState;
+  readonly reader: WorldReader;
+  readonly ctx: ZabContext;
+}
+
+export const fixPremisesInvariant = defineInvariant({
+  id: 'I-PREM',
+  isOptional: true,
+  isHunted: true,
+  statement: "the facts hold that Zablab's own fixes for reconfiguration, snapshots, and truncation rely on",
+  exercisedBy: 'a leader is established',
+  memory: { make: (): Memory => ({ oldVoters: null, isExcused: false }), copy: (memory) => ({ ...memory }), key: (memory) => memory },
+  types: [
+    'acted',
+    'disk-wiped',
+    'members-given',
+    'config-activated',
+    'config-seen',
+    'committed',
+    'established',
+    'logged',
+    'serving',
+    'truncated',
+  ],
+  onNote: checkNote,
+  sentence,
+});
+
+function checkNote({ ghost, counts }: CheckState, note: EventNote, { node }: NoteOrigin, memory: Memory): Finding | null {
+  const losesData = note.type === 'disk-wiped' || (note.type === 'acted' && note.applied && endangersDurability(note.action));
+  memory.isExcused ||= losesData || note.type === 'members-given' || ghost.hasOutside || ghost.startsWithData;
+
+  const { reader } = ghost;
+  const server = ghost.servers[node];
+  if (memory.isExcused || reader === null || server === undefined) return null;
+  if (note.type === 'established') counts['I-PREM'] += 1;
+
+  const breach = findBreach({ ghost, reader, ctx: reader.contextOf(node) }, note, memory);
+  if (breach === null) return null;
+
+  // Reading a decision counts as consulting it, so that's left until it matters.
+  const hasFix = ghost.servers.every((each) => each === undefined || !reader.contextOf(each.node).decide.zab[FIXES[breach.kind]]);
+  return hasFix ? { property: 'I-PREM', kind: breach.kind, operands: { sid: server.sid, zxid: breach.zxid } } : null;
+}
+
+function findBreach(subject: Subject, note: EventNote, memory: Memory): Breach | null {
+  const { ghost, reader, ctx } = subject;
+  switch (note.type) {
+    case 'config-activated':
+      if (note.version > ghost.config.version) memory.oldVoters = ghost.config.verifier;
+      return null;
+    case 'committed':
+      return checkOldQuorum(subject, note.acks, memory);
+    case 'established':
+      return checkOldQuorum(subject, reader.newLeaderAcks(ctx.node), memory);
+    case 'config-seen':
+      return (nextConfig(ctx)?.follows ?? 0) > currentConfig(ctx).version ? { kind: 'skipped-config', zxid: note.version } : null;
+    case 'logged':
+      return checkSavedConfig(ctx, note.zxid);
+    case 'serving':
+      return note.serving && ghost.servers[ctx.node]?.state === 'LEADING' ? checkLogOnDisk(subject) : null;
+    case 'truncated':
+      return checkCountedAcks(subject, note.zxid) ?? checkLastCommit(subject, memory);
+    default:
+      return null;
+  }
+}
+
+function listSids({ servers }: GhostState, isWanted: (node: number) => boolean): number[] {
+  return servers.flatMap((server) => (server !== undefined && isWanted(server.node) ? [server.sid] : []));
+}
+
+/** Until a quorum of the new voters has saved their configuration, servers that lack it can elect a leader. Only the old voters bind that one. */
+function checkOldQuorum({ ghost, reader, ctx }: Subject, acks: readonly number[], memory: Memory): Breach | null {
+  const { version, verifier } = ghost.config;
+  if (memory.oldVoters === null || currentConfig(ctx).version !== version) return null;
+
+  const hasSaved = (node: number): boolean => (readConfigFile(reader.contextOf(node), 'zoo.cfg.dynamic')?.version ?? 0) >= version;
+  if (formsQuorum(verifier, listSids(ghost, hasSaved))) memory.oldVoters = null;
+  return memory.oldVoters === null || formsQuorum(memory.oldVoters, acks) ? null : { kind: 'uninformed-quorum', zxid: version };
+}
+
+/** A server that logs a reconfiguration, or a later write, must still know that configuration after a restart. */
+function checkSavedConfig(ctx: ZabContext, logged: Zxid): Breach | null {
+  if (!ctx.config.reconfigEnabled) return null;
+
+  const { version } = lastSeenConfig(ctx);
+  const saved = Math.max(...CONFIG_FILES.map((file) => readConfigFile(ctx, file)?.version ?? 0));
+  return saved < version && version <= logged ? { kind: 'unsaved-config', zxid: version } : null;
+}
+
+/** If a new leader's log on disk reaches its committedLog, a learner may be sent any part of it, so all of it must be the committed history. */
+function checkLogOnDisk({ ghost: { committed }, ctx }: Subject): Breach | null {
+  const oldest = oldestInMemory(ctx);
+  const offered = (readLogForSync(ctx, 0, true)?.txns ?? []).filter(({ zxid }) => zxid <= oldest);
+  if (offered.at(-1)?.zxid !== oldest) return null;
+
+  const first = countCommittedUpTo(committed, oldest) - offered.length;
+  const wrong = offered.findLast(({ zxid }, i) => first + i < 0 || itemAt(committed, first + i)?.zxid !== zxid);
+  return wrong === undefined ? null : { kind: 'unproven-log', zxid: wrong.zxid };
+}
+
+/** The leader that asked for a truncation must not count this server's acks of what it has removed. */
+function checkCountedAcks({ ghost, reader, ctx }: Subject, keptThrough: Zxid): Breach | null {
+  const { leader: sid, newEpoch } = peek(ctx.parts, ctx.refs.learner);
+  const leader = ghost.servers.find((server) => server?.sid === sid && server.up && server.ledEpoch === newEpoch);
+  if (leader?.state !== 'LEADING') return null;
+
+  const { outstandingProposals } = peek(ctx.parts, reader.contextOf(leader.node).refs.leader);
+  const counted = outstandingProposals.find(({ txn, acks }) => txn.zxid > keptThrough && acks.includes(ctx.config.sid));
+  return counted === undefined ? null : { kind: 'cut-acked', zxid: counted.txn.zxid };
+}
+
+function checkLastCommit({ ghost, reader, ctx }: Subject, { oldVoters }: Memory): Breach | null {
+  const { committed, config } = ghost;
+  if (committed.length === 0 || !ctx.config.forceSync) return null;
+
+  const zxid = itemAt(committed, committed.length - 1)?.zxid ?? 0;
+  const holders = listSids(ghost, (node) => reader.lastDurable(node) >= zxid);
+  const isSafe = formsQuorum(config.verifier, holders) && (oldVoters === null || formsQuorum(oldVoters, holders));
+  return isSafe || holders.includes(ctx.config.sid) ? null : { kind: 'cut-committed', zxid };
+}
+
+function sentence({ kind, operands }: Finding, w: NameLookup): string {
+  const server = w.server(operands.sid);
+  const zxid = w.zxid(operands.zxid);
+  return {
+    'uninformed-quorum': `${server} committed without a quorum of the old voters, before a quorum of the new ones had saved configuration ${zxid}`,
+    'skipped-config': `${server} recorded configuration ${zxid} as pending before it had activated the previous one`,
+    'unsaved-config': `${server} went on logging under configuration ${zxid}, which it hadn't saved`,
+    'unproven-log': `${server} trusts its log on disk to synchronize learners, but that log departs from the committed history at ${zxid}`,
+    'cut-committed': `after ${server} truncated its log, committed transaction ${zxid} was no longer on a quorum of disks`,
+    'cut-acked': `${server} truncated ${zxid} although its leader still counted its ack`,
+  }[kind];
+}

@@ -1,0 +1,45 @@
+// Tests I-PREM with servers that claim to have a fix, but don't follow its rule.
+
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import type { DecisionTable } from '../../src/mutations/mutation.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { openRun, runToEnd, type RunOptions } from '../../src/simulation/run-scenario.ts';
+
+const read = (file: string): string => readFileSync(file, 'utf8');
+
+function findBreach(text: string, options: RunOptions = {}): string | undefined {
+  const { properties } = runToEnd(openRun(parseScenario(text, 'run'), { check: ['I-PREM'], ...options }));
+  return properties.find(({ id }) => id === 'I-PREM')!.violation?.kind;
+}
+
+/** The servers have the bug, and only the invariant is told otherwise. */
+const claimFix = (rule: string) => (table: DecisionTable) => {
+  const get = (): boolean => !new Error('caller').stack!.includes('fix-premises.ts');
+  return { ...table, zab: Object.defineProperty({ ...table.zab }, rule, { get }) };
+};
+
+test.for([
+  ['hole-after-purge', 'unproven-log'],
+  ['write-during-activation', 'uninformed-quorum'],
+  ['uninformed-voter', 'uninformed-quorum'],
+  ['trunc-during-activation', 'cut-committed'],
+])('as 0.12.0 ran %s, a premise is false: %s', ([name, kind]) => {
+  expect(findBreach(`${read(`test/zookeeper/zab/broken-premises/${name}.yaml`)}traceVersion: 0.12.0`)).toBe(kind);
+});
+
+const UNSAVED = read('scenarios/bugs/unsaved-config.yaml').replace('  - partition:', '  - alice: create /a\n  - partition:');
+
+test.for([
+  ['skipped-config', 'skipsPendingConfig', read('scenarios/bugs/pending-config-skipped.yaml')],
+  ['unsaved-config', 'votesWithUnsavedConfig', UNSAVED],
+  ['cut-acked', 'cutsWhatWasAcked', read('scenarios/bugs/truncation-of-acked.yaml')],
+])('%s is reported only while the fix for %s is on', ([kind, rule, text]) => {
+  expect(findBreach(text!, { wrapDecisions: claimFix(rule!) })).toBe(kind);
+  expect(findBreach(text!)).toBeUndefined();
+});
+
+test('a disk that loses fsynced data excuses a false premise', () => {
+  const text = read('test/zookeeper/zab/broken-premises/write-during-activation.yaml');
+  expect(findBreach(`${text.replace('  - add: s4', '  - disk: { server: s1, lying: true }\n$&')}traceVersion: 0.12.0`)).toBeUndefined();
+});
