@@ -38,7 +38,7 @@ suite('browser', findChromium(), (chromium) => {
     await isAt(/create/);
     expect(await page.locator(':focus').getAttribute('role')).toBe('tree');
 
-    await page.locator('.log-zxid', { hasText: '1.2' }).first().click();
+    await runCommand(page, '1.2', /Select zxid/);
     await openPanel(page, 'Inspect');
     await chart.getByRole('heading', { name: 's3 commits alice’s write 1.2' }).waitFor();
     await page.getByRole('button', { name: 'Previous exchange' }).click();

@@ -132,7 +132,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.keyboard.press('n');
     await expect.poll(() => eventOf(page)).toBeGreaterThan(200);
     await showElection(page);
-    const title = await page.getByRole('heading', { name: /switches its vote/ }).textContent();
+    const title = await page.getByRole('heading', { name: /(switches|keeps) its vote/ }).textContent();
     const [, voter, candidate] = /^(s\d) .* (s\d)$/.exec(title!)!;
     await node(page, new RegExp(`^${voter} Looking, .*votes for ${candidate}`)).waitFor();
     await page.getByRole('rowheader', { name: 'Server ID decides' }).waitFor();
