@@ -59,7 +59,7 @@ suite('browser', findChromium(), (chromium) => {
       await page.getByRole('treeitem', { name: /LEADERINFO/, selected: true }).waitFor();
       expect(await page.locator('.sequence-rows').evaluate((list) => list.scrollHeight - list.clientHeight)).toBe(0);
       expect(await accessibilityViolations(page, '.story')).toEqual([]);
-      expect(await page.locator('.sequence-save').allTextContents()).toEqual(['A', 'A', 'C', 'C']);
+      expect(await page.locator('.sequence-save').allTextContents()).toEqual(['A', 'A', 'C', 'H', 'C']);
       expect(await page.locator('[data-pane=logs], [data-pane=znodes]').filter({ visible: true }).count()).toBe(2);
 
       // In a lower window, the election folds, but the saved picture has it.

@@ -82,7 +82,10 @@ function Topic({ selection }: Pick<InspectRequest, 'selection'>): ReactElement |
 
 /** The chart of a selected write or of the event's exchange, and the comparison behind a vote. */
 function Exchange({ selection: { kind } }: Pick<InspectRequest, 'selection'>): ReactElement {
-  const [isInStory] = useState(() => chartedRow(getState()) > 0);
+  // The chart starts folded if Story has one open. Once a write has unfolded it, it stays for that write's neighbors.
+  const [isWanted, setWanted] = useState(() => chartedRow(getState()) === 0);
+  if (kind === 'zxid' && !isWanted) setWanted(true);
+
   const isVoting = useStore(({ stage }) => stage.election.comparisons.some(({ isCurrent }) => isCurrent));
   return (
     <>
@@ -92,7 +95,7 @@ function Exchange({ selection: { kind } }: Pick<InspectRequest, 'selection'>): R
         </Disclosure>
       )}
       {(kind === 'event' || kind === 'zxid') && (
-        <Disclosure title={PANE_TITLES.messages} startsOpen={!isInStory || kind === 'zxid'}>
+        <Disclosure title={PANE_TITLES.messages} startsOpen={isWanted}>
           <CursorChart inside="inspect" />
         </Disclosure>
       )}
