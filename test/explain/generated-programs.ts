@@ -33,7 +33,7 @@ export function generateProgram(seed: number): GeneratedProgram {
     lines.set(`${client} create /a first`, source.length);
 
     for (let burst = 0; burst < 3; burst++) {
-      source.push(`  await zk.sleep(${pick([50, 200, 400, 900])});`, '  all = [];');
+      source.push(`  await zk.sleep(${pick([50, 200, 400, 900])});`, `  if (zk.state === 'CLOSED') zk.open();`, '  all = [];');
       for (let count = pick([2, 3, 4]); count > 0; count--) {
         const value = `v${source.length + 1}`;
         const { code, key } = pick(listRequests(pick(PATHS), value));
@@ -65,7 +65,7 @@ export function generateProgram(seed: number): GeneratedProgram {
       ...[...losses, ...faults].flatMap((each) => [{ wait: pick(['10ms', '120ms', '450ms']) }, ...each]),
       { wait: '2s' },
     ],
-    eventually: [pick(['/a = never on leader', '/a has 9 children on leader'])],
+    eventually: [pick(['/a = never on leader', '/a has 99 children on leader'])],
     ...rule,
   });
   return { text, lines };

@@ -16,7 +16,7 @@ import type { RequestLife } from '../../src/view/record/requests.ts';
 import { errorOf } from '../../src/zookeeper/client/sequence.ts';
 import '../programs/run-program.ts';
 import { longBecause } from '../support/long-test.ts';
-import { repeats } from '../support/sample.ts';
+import { repeats, sampleOf } from '../support/sample.ts';
 import { generateProgram } from './generated-programs.ts';
 import { makePacketOracle, type WireRequest } from './packet-oracle.ts';
 
@@ -47,7 +47,9 @@ function replayProgram(seed: number): { replayed: ReplayedRun; wire: WireRequest
   });
   advanceSimulation(simulation, { stops: () => run.monitor.checker.violations.length > 0 });
 
-  const violation = earliestViolation(buildRunResult(run, simulation))!;
+  const violation = earliestViolation(buildRunResult(run, simulation));
+  if (violation === null) throw new Error(`the program of seed ${seed} keeps its rules`);
+
   const { ghost } = run.monitor.checker.state;
   const replayed = { violation, history, ensemble: run.ensemble, ghost, needed: [], unneeded: [], scriptLines: new Map() };
   return { replayed, wire: oracle.requests };
@@ -131,16 +133,17 @@ function listHitFlaws(replayed: ReplayedRun, wire: readonly WireRequest[], count
   });
 }
 
-test('the record and the steps agree with the packets', longBecause('it runs and explains each program'), () => {
+const FIRST_SEEDS = sampleOf([1, 201, 401, 601, 801], 1);
+
+test.for(FIRST_SEEDS)('the record and the steps agree with the packets, from seed %i', longBecause('it explains each program'), (first) => {
   const counts: Record<string, number> = {};
   const count: Tally = (what) => void (counts[what] = (counts[what] ?? 0) + 1);
 
-  const flaws = Array.from({ length: repeats(1000, 20) }, (_, i) => i + 1).flatMap((seed) => {
+  const flaws = Array.from({ length: repeats(200, 20) }, (_, i) => first + i).flatMap((seed) => {
     const { replayed, wire } = replayProgram(seed);
     return [listRecordFlaws, listStepFlaws, listHitFlaws].flatMap((list) => list(replayed, wire, count)).map((flaw) => `${seed}: ${flaw}`);
   });
 
-  console.log(counts);
   expect(flaws).toEqual([]);
-  expect(Object.keys(counts)).toEqual(expect.arrayContaining(COVERED));
+  expect(COVERED.filter((each) => !(each in counts))).toEqual([]);
 });
