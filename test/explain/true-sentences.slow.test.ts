@@ -31,7 +31,10 @@ test('a write whose client is killed before the reply is told once, with its lin
 test("of two equal calls in flight, the second isn't a retry", () => {
   const source = `export async function app(zk) {
     await zk.sleep(1000);
-    await Promise.all([1, 2].map(() => zk.create('/n-', '', { sequential: true }).catch(() => {})));
+    for (const _ of [1, 2]) {
+      zk.create('/n-', '', { sequential: true }).catch(() => {});
+      await zk.sleep(1);
+    }
   }`;
   const script = [{ 'lose-reply': { client: 'app', op: 'create' } }, { wait: '3s' }];
   const story = tell(scenarioWith(source, { script, eventually: ['/n-0000000001 missing on leader'] }));
