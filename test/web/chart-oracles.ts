@@ -196,9 +196,13 @@ export function* compareHeadings(session: Session, { events }: Replay = replayRu
     const { title, rows } = chart;
     const [first] = notesOf(events[chart.event - 1]!).filter((note) => note.type === 'session-expired');
     const later = events.slice(chart.event - 1, rows.at(-1)?.event).flatMap(notesOf);
-    const isClosed = events
-      .flatMap(notesOf)
-      .some((note) => note.type === 'delivered' && note.txn.body.type === 'closeSession' && note.txn.session === first?.session);
+    // A leader that steps down applies even its uncommitted proposals.
+    const isClosed = events.some((each) =>
+      notesOf(each).some((note) => {
+        const isOwn = note.type === 'delivered' && note.txn.body.type === 'closeSession' && note.txn.session === first?.session;
+        return isOwn && (note.via === 'commit' || each.node !== events[chart.event - 1]!.node);
+      }),
+    );
     const claims: readonly (readonly [RegExp, boolean])[] = [
       [/ expires /, first === undefined || isClosed],
       [/ takes over | becomes the leader/, later.some(({ type }) => type === 'established')],
