@@ -3,7 +3,6 @@ import { pluralize } from '../../src/base/english.ts';
 import type { VoteComparison, VoteViewModel } from '../../src/view/stage/election.ts';
 
 export const ELECTION_TEXT = {
-  title: 'Election',
   rule: 'Votes are compared by epoch, then by zxid, then by server ID. The first difference decides.',
   legend: 'Highest epoch, zxid, then ID',
   field: 'Field',
@@ -14,7 +13,6 @@ export const ELECTION_TEXT = {
   seen: 'Votes each server has seen',
   from: 'from',
   agree: 'agree',
-  none: 'no vote',
   history: 'Comparisons',
   skip: 'Skip to the result',
   noResult: 'No leader is elected after this point.',
