@@ -96,7 +96,7 @@ export type BugId =
   | 'root-under-two-names' | 'sequence-number-sticks' | 'read-only-serves-uncommitted' | 'write-waits-for-old-voters'
   | 'cleanup-deletes-replacement' | 'joiner-blocks-election' | 'joiner-round-ignored' | 'epoch-by-old-voters'
   | 'leader-keeps-unlogged-write' | 'ended-session-writes' | 'promoted-observer-skips-log' | 'acked-write-never-commits'
-  | 'unsaved-config' | 'pending-config-skipped' | 'ack-before-fsync' | 'commit-with-minority' | 'old-quorum-only'
+  | 'unsaved-config' | 'pending-config-skipped' | 'late-reconfig' | 'ack-before-fsync' | 'commit-with-minority' | 'old-quorum-only'
   | 'out-of-order-commit' | 'vote-without-epoch' | 'uptodate-commit-point' | 'broadcast-to-acked-only' | 'lossy-channel'
   | 'fsync-lies' | 'no-discovery' | 'no-stepdown' | 'leader-applies-on-propose' | 'ephemerals-not-deleted' | 'no-lastzxid-check'
   | 'watch-after-read' | 'event-after-reply' | 'watch-not-rearmed' | 'follower-clock-expiry' | 'touches-untold' | 'reconfig-unasked'

@@ -24,6 +24,7 @@ import { thunderingHerdLock } from './bugs/herd-lock.ts';
 import { joinerBlocksElection } from './bugs/joiner-blocks-election.ts';
 import { joinerRoundIgnored } from './bugs/joiner-round-ignored.ts';
 import { joinRequiresProposedConfigQuorum } from './bugs/joins-by-next-config.ts';
+import { lateReconfig } from './bugs/late-reconfig.ts';
 import { lockTakenWithoutRecheck } from './bugs/lead-when-woken.ts';
 import { leaderAppliesOnPropose } from './bugs/leader-applies-on-propose.ts';
 import { leaderKeepsUnloggedWrite } from './bugs/leader-keeps-unlogged-write.ts';
@@ -279,6 +280,7 @@ export const MUTATIONS: readonly Mutation[] = [
   ackedWriteNeverCommits,
   unsavedConfig,
   pendingConfigSkipped,
+  lateReconfig,
   ackBeforeFsync,
   commitWithMinority,
   oldQuorumOnly,

@@ -28,6 +28,8 @@ const EARLIER_RULES: readonly EarlierRules[] = [
   { before: 'upgraded-sessions', server: { takesEndedSessionForLocal: true, upgradeResetsOwner: true } },
   { before: 'observer-beside-bugs', onlyIf: hasFollowerLogBug, zab: { promotedObserverSkipsLog: true } },
   { before: 'config-order', zab: { skipsPendingConfig: true } },
+  { before: 'blocked-by-config', zab: { countsObserversAsSynced: true } },
+  { before: 'config-writes', zab: { reconfiguresAfterStepDown: true } },
   // joiner-blocks-election included unsaved-config.
   { before: 'saved-configs', onlyIf: ({ zab }) => zab.nonVoterRejectsShorterLog, zab: { votesWithUnsavedConfig: true } },
 ];

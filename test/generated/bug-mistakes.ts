@@ -93,6 +93,7 @@ const SIDE_DECISIONS: Readonly<Record<string, string>> = {
   appliesSyncedBeforeAck: "acks the leader's history before applying it",
   checksCommittedLog: 'overlooks a gap in its committedLog',
   commitNeedsPending: 'fails on the COMMIT of a proposal that it has already logged',
+  countsObserversAsSynced: "keeps leading although a reconfiguration needs an observer's ack",
   keepsDatabase: 'drops its in-memory database before an election',
   keepsPendingAfterNewLeader: 'clears its pending proposals at NEWLEADER',
   'pr-2111 newLeaderPlan': 'starts its request processors before it has logged its history',

@@ -7,6 +7,7 @@ import { makeZxid } from '../../src/base/zxid.ts';
 import type { EnsembleSpec } from '../../src/ensemble/spec.ts';
 import type { PropertyId } from '../../src/properties/catalog.ts';
 import type { NoteOf, NoteType, WorldReader } from '../../src/properties/fact.ts';
+import { electionOf } from '../support/scripted-notes.ts';
 
 export interface Alteration {
   readonly note?: (note: EventNote) => EventNote | readonly EventNote[];
@@ -252,6 +253,13 @@ export const EXCEPTIONS: readonly Exception[] = [
       'wait: 4min',
     ]),
     { note: (note) => (note.type === 'node-down' || note.type === 'refused-to-start' ? [] : note) },
+  ],
+  [
+    'I-LIVE',
+    'No progress',
+    "Too few of a pending configuration's voters are running",
+    falseAlarm('pending-voter-cannot-start'),
+    { reader: { election: () => electionOf({}) } },
   ],
   [
     'I-LIVE',

@@ -32,6 +32,11 @@ const UNSAVED = read('scenarios/bugs/unsaved-config.yaml').replace('  - partitio
 
 test.for([
   ['skipped-config', 'skipsPendingConfig', read('scenarios/bugs/pending-config-skipped.yaml')],
+  [
+    'forgotten-config',
+    'skipsPendingConfig',
+    `${read('test/zookeeper/zab/broken-premises/snap-replays-older-reconfig.yaml')}traceVersion: 0.12.0`,
+  ],
   ['unsaved-config', 'votesWithUnsavedConfig', UNSAVED],
   ['cut-acked', 'cutsWhatWasAcked', read('scenarios/bugs/truncation-of-acked.yaml')],
 ])('%s is reported only while the fix for %s is on', ([kind, rule, text]) => {

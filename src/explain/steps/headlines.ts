@@ -208,6 +208,7 @@ const LABELS_BY_INVARIANT: { readonly [Id in PropertyId]: (violation: ViolationF
     headline: {
       'uninformed-quorum': 'A leader relied on voters that lack their configuration',
       'skipped-config': 'A server skipped a configuration',
+      'forgotten-config': 'A server forgot a configuration that it had logged',
       'unsaved-config': "A server went on under a configuration that it hadn't saved",
       'unproven-log': "A leader trusts a log that isn't the committed history",
       'cut-committed': 'A truncation left a committed write without a quorum',

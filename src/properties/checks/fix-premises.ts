@@ -14,7 +14,9 @@ import type { ZabContext } from '../../zookeeper/zab/context.ts';
 import type { ZabDecisions } from '../../zookeeper/zab/decisions.ts';
 import { CONFIG_FILES, currentConfig, lastSeenConfig, nextConfig, readConfigFile } from '../../zookeeper/zab/quorum-config.ts';
 import type { QuorumVerifier } from '../../zookeeper/zab/quorum-verifier.ts';
+import { sealedSnapshots } from '../../zookeeper/zab/snapshot-file.ts';
 import { oldestInMemory, readLogForSync } from '../../zookeeper/zab/sync-follower.ts';
+import { hasRecord } from '../../zookeeper/zab/txn-log.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOrigin, WorldReader } from '../fact.ts';
 import { countCommittedUpTo } from '../ghost/applied-history.ts';
@@ -26,6 +28,7 @@ import { defineInvariant } from '../property.ts';
 const FIXES = {
   'uninformed-quorum': 'nonVoterRejectsShorterLog',
   'skipped-config': 'skipsPendingConfig',
+  'forgotten-config': 'skipsPendingConfig',
   'unsaved-config': 'votesWithUnsavedConfig',
   'unproven-log': 'readsLogAcrossHoles',
   'cut-committed': 'cutsWhatWasAcked',
@@ -108,7 +111,7 @@ function findBreach(subject: Subject, note: EventNote, memory: Memory): Breach |
     case 'established':
       return checkOldQuorum(subject, reader.newLeaderAcks(ctx.node), memory);
     case 'config-seen':
-      return (nextConfig(ctx)?.follows ?? 0) > currentConfig(ctx).version ? { kind: 'skipped-config', zxid: note.version } : null;
+      return checkPendingConfig(ctx, note.version);
     case 'logged':
       return checkSavedConfig(ctx, note.zxid);
     case 'serving':
@@ -132,6 +135,17 @@ function checkOldQuorum({ ghost, reader, ctx }: Subject, acks: readonly number[]
   const hasSaved = (node: number): boolean => (readConfigFile(reader.contextOf(node), 'zoo.cfg.dynamic')?.version ?? 0) >= version;
   if (formsQuorum(verifier, listSids(ghost, hasSaved))) memory.oldVoters = null;
   return memory.oldVoters === null || formsQuorum(memory.oldVoters, acks) ? null : { kind: 'uninformed-quorum', zxid: version };
+}
+
+/** A new pending configuration follows the one in force, and doesn't replace a later one that a restart would replay from the log. */
+function checkPendingConfig(ctx: ZabContext, version: Zxid): Breach | null {
+  const inForce = currentConfig(ctx).version;
+  if ((nextConfig(ctx)?.follows ?? 0) > inForce) return { kind: 'skipped-config', zxid: version };
+
+  const replaced = readConfigFile(ctx, 'zoo.cfg.dynamic.next')?.version ?? 0;
+  const replayedAfter = sealedSnapshots(ctx).sealed[0]?.zxid ?? 0;
+  const isForgotten = replaced > Math.max(version, inForce, replayedAfter) && hasRecord(ctx, replaced);
+  return isForgotten ? { kind: 'forgotten-config', zxid: replaced } : null;
 }
 
 /** A server that logs a reconfiguration, or a later write, must still know that configuration after a restart. */
@@ -181,6 +195,7 @@ function sentence({ kind, operands }: Finding, w: NameLookup): string {
   return {
     'uninformed-quorum': `${server} committed without a quorum of the old voters, before a quorum of the new ones had saved configuration ${zxid}`,
     'skipped-config': `${server} recorded configuration ${zxid} as pending before it had activated the previous one`,
+    'forgotten-config': `${server} forgot pending configuration ${zxid}, although its log still has it`,
     'unsaved-config': `${server} went on logging under configuration ${zxid}, which it hadn't saved`,
     'unproven-log': `${server} trusts its log on disk to synchronize learners, but that log departs from the committed history at ${zxid}`,
     'cut-committed': `after ${server} truncated its log, committed transaction ${zxid} was no longer on a quorum of disks`,

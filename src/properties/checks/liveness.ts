@@ -268,19 +268,20 @@ function haveAllJoinedLeader({ servers, config }: GhostState): boolean {
 }
 
 function findExemption({ servers, config, reader }: GhostState): CheckState['live']['excuse'] {
-  const live: number[] = [];
-  let refused = 0;
-  for (const server of servers) {
-    if (server === undefined || !server.isVoter) continue;
-    if (isLive(server)) live.push(server.sid);
-    if (server.refused) refused += 1;
-  }
   // Servers with different member lists may each have a quorum of their own, or none.
   const lists = new Set(servers.flatMap((server) => (server !== undefined && isLive(server) ? [String(server.editedVoters)] : [])));
   if (lists.size > 1) return 'different-members';
   if (reader?.haveSettingsConflict() === true) return 'conflicting-settings';
-  if (formsQuorum(config.verifier, live)) return null;
-  return refused > 0 ? 'refused-to-start' : 'no-quorum';
+
+  // A server that knows a pending configuration takes part only with a quorum of that one too.
+  const live = liveServers(servers);
+  const sids = live.map(({ sid }) => sid);
+  const unblocked = live.flatMap(({ sid, node }) => {
+    const next = reader?.election(node).nextVerifier ?? null;
+    return next === null || formsQuorum(next, sids) ? [sid] : [];
+  });
+  if (formsQuorum(config.verifier, unblocked)) return null;
+  return servers.some((server) => server?.isVoter === true && server.refused) ? 'refused-to-start' : 'no-quorum';
 }
 
 function findInstability({ ghost, live: { calmAt } }: CheckState): Finding | null {

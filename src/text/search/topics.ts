@@ -123,7 +123,11 @@ export const SEARCH_TOPICS: readonly SearchTopic[] = [
   },
   { words: ['write lost after reconfig'], about: ['bugs/epoch-by-old-voters', 'bugs/promoted-observer-skips-log'] },
   { words: ['znode missing on the old leader'], about: ['bugs/leader-keeps-unlogged-write'] },
-  { words: ['two leaders after reconfig'], log: ['Error closing file'], about: ['bugs/unsaved-config', 'bugs/pending-config-skipped'] },
+  {
+    words: ['two leaders after reconfig'],
+    log: ['Error closing file'],
+    about: ['bugs/unsaved-config', 'bugs/pending-config-skipped', 'bugs/late-reconfig'],
+  },
   { words: ['write after close'], about: ['bugs/ended-session-writes'] },
   { words: ['persistent znode disappeared', 'container cleanup'], about: ['bugs/cleanup-deletes-replacement'] },
   {

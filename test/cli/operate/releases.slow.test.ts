@@ -33,7 +33,7 @@ test('releases compares two releases: their bugs, the fix versions, and what upg
 test('the details lead with the answer, and give the evidence and the fix for each bug', async () => {
   const { out } = await zablab(['releases', '3.8.0', '--level', 'detail']);
   const lines = out.trimEnd().split('\n');
-  expect(lines[0]).toMatch(/^Zablab models 21 bugs in 3.8.0 that can lose data/);
+  expect(lines[0]).toMatch(/^Zablab models 22 bugs in 3.8.0 that can lose data/);
   expect(out).toMatch(/^Of the modeled bugs, upgrading from 3.8.0 /m);
   expect(out).toContain('\n\nData loss: ');
   expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(100);

@@ -14,6 +14,8 @@ scenario:
     - wait: 300ms
     - disk: { server: s2, fail: fsync }
     - release: { type: FOLLOWERINFO, to: s2 }
-    - wait: 2min
+    - wait: 1s
+    - calm: all
+    - wait: 4min
   expect:
-    - s1, s2 serving
+    - all serving

@@ -10,7 +10,7 @@ edits:
     old: "} from './quorum-config.ts';"
     new: |-
       } from './quorum-config.ts';
-      import { containsQuorum, membersOf } from './quorum-config.ts';
+      import { membersOf } from './quorum-config.ts';
 scenario:
   ensemble: { reconfigEnabled: true, skipACL: true }
   clients: [{ name: alice, servers: s3, timeout: 40s }]

@@ -2,6 +2,7 @@ name: A former leader proposes a configuration after it has counted its votes
 about: >
   s3's PrepRequestProcessor stalls with a reconfig, and outlives its term. It resumes while s3 has a quorum and only waits for a better vote. As in
   ZooKeeper, s3 doesn't count again, so it wins without a quorum of the proposed voters.
+mutations: late-reconfig
 check: [I-SPEC, I-RULE, I-CAUSE]
 seed: 13003601
 mode: fine

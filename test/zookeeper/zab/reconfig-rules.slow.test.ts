@@ -129,6 +129,34 @@ test.for(['fixed', '3.5.5', 'master'])('%s proposes nothing between committing a
   expect([proposesWhileSaving(text), proposesWhileSaving(`${text}traceVersion: 0.12.0`)]).toEqual([false, true]);
 });
 
+const ABANDONED_CONFIG = `
+name: The next leader lacks a reconfiguration that s3 has logged
+ensemble: { reconfigEnabled: true, skipACL: true }
+clients: [{ name: alice, servers: s3 }]
+script:
+  - until: all serving
+  - alice: create /a
+  - isolate: s3, alice
+  - { alice: reconfig -remove 1, async: true }
+  - wait: 50ms
+  - kill: all
+  - heal:
+  - start: s1, s2
+  - until: s1, s2 serving
+  - start: s3
+  - until: s3 serving
+`;
+
+test('a learner forgets an abandoned configuration only after it has saved the new history, and before it saves the epoch', () => {
+  const listLastSteps = (text: string): string[] => {
+    const { notes } = play(text);
+    const sync = notes.slice(notes.findLastIndex(({ type }) => type === 'sync-plan'));
+    return sync.map(({ type }) => type).filter((type) => ['config-seen', 'snapshot-done', 'current-epoch'].includes(type));
+  };
+  expect(listLastSteps(ABANDONED_CONFIG)).toEqual(['snapshot-done', 'config-seen', 'current-epoch']);
+  expect(listLastSteps(`${ABANDONED_CONFIG}traceVersion: 0.12.0`)).toEqual(['config-seen', 'snapshot-done', 'current-epoch']);
+});
+
 test.for([
   ['fixed', 'create /b keep', true],
   ['fixed', 'create -t 60000 /b keep', true],

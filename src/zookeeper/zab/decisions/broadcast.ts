@@ -28,10 +28,22 @@ export interface BroadcastDecisions {
   readonly needsBothQuorums: boolean;
   /**
    * Whether such a proposal keeps waiting for the old voters after the reconfiguration has committed, even if too few of them still follow
-   * (Leader.propose, RCFG-15), and whether a reconfiguration keeps waiting for observers, which ack nothing. Otherwise the leader steps down.
+   * (Leader.propose, RCFG-15). Otherwise the leader steps down.
    * @safe Stepping down commits nothing. The write's fate is left to the next election, as after a crash.
    */
   readonly waitsForLostOldQuorum: boolean;
+  /**
+   * Whether observers count toward a pending configuration's quorum when the leader checks that it still has one (Leader.lead, LIVE-03). They ack
+   * nothing, so the reconfiguration may wait forever. Otherwise the leader steps down, and an election promotes them.
+   * @safe A leader may step down at any time.
+   */
+  readonly countsObserversAsSynced: boolean;
+  /**
+   * Whether PrepRequestProcessor still proposes a reconfiguration after its leader has stepped down (Leader.propose). That can replace a later
+   * epoch's pending configuration.
+   * @safe The request is dropped before any server has seen it, as if the leader had stepped down a moment earlier.
+   */
+  readonly reconfiguresAfterStepDown: boolean;
   /**
    * Whether the new voters alone commit that proposal, instead of the leader stepping down. They may not know yet that they're voters, and then follow
    * a leader that lacks it. No ZooKeeper release does this, but runs that Zablab saved before 0.10 do.
@@ -72,6 +84,8 @@ export const FIXED_BROADCAST: BroadcastDecisions = {
   commits: (isQuorum) => isQuorum,
   needsBothQuorums: true,
   waitsForLostOldQuorum: false,
+  countsObserversAsSynced: false,
+  reconfiguresAfterStepDown: false,
   commitsWithoutOldQuorum: false,
   overlooksAckedWrite: false,
   commitsInOrder: true,

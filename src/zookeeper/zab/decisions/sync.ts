@@ -19,9 +19,9 @@ export interface SyncDecisions {
    */
   readonly activatesProposedConfig: boolean;
   /**
-   * Whether a syncing learner records a proposed configuration before it has activated the previous one (Learner.syncWithLeader). Otherwise it
-   * leaves its leader, and learns that one in an election.
-   * @safe A learner may leave at any time. Its pending configuration then always follows the one in force, so it never skips a quorum.
+   * Whether a syncing learner makes every configuration that it's sent its pending one at once (Learner.syncWithLeader). Otherwise it leaves its
+   * leader rather than skip one, and goes back to an older one only after it has saved the leader's history.
+   * @safe A learner may leave at any time. Its pending configuration then always follows the one in force, and stays as long as its log has it.
    */
   readonly skipsPendingConfig: boolean;
   /**

@@ -1,4 +1,10 @@
-name: A former leader's thread overwrites a later epoch's pending configuration
+# yaml-language-server: $schema=../scenario.schema.json
+name: Former leader overwrites a pending configuration, losing committed writes
+about: >
+  s3's PrepRequestProcessor stalls just before it proposes Alice's reconfiguration, and outlives its term. s3 follows s2, and acks Bob's
+  reconfiguration. The old thread then resumes, and replaces that pending configuration with Alice's. s1 and s3 now elect a leader without the new
+  voters, which have committed Bob's write. The fix is to propose no reconfiguration after stepping down.
+mutations: late-reconfig
 ensemble: { reconfigEnabled: true, skipACL: true }
 clients:
   - { name: alice, servers: s3, timeout: 40s }
@@ -26,3 +32,5 @@ script:
   - partition: [[s1, s3, alice]]
   - bob: create /confirmed
   - wait: 15s
+expect:
+  - violates: I-LOSS
