@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { notesOf } from '../../../src/actions/note.ts';
 import { BUG_FREE_DECISIONS } from '../../../src/ensemble/spec.ts';
 import type { World } from '../../../src/kernel/world.ts';
 import { huntedProperties, runHuntPlan } from '../../../src/search/hunt/hunt-run.ts';
@@ -23,8 +24,8 @@ test('an I/O error hits the step that was picked, right after it is armed', () =
   for (const { plan } of walks.filter((_, i) => i % 4 === 0)) {
     let armed: { node: number; at: number; op: string } | null = null;
     const onEvent = ({ record, now }: World): void => {
-      const action = record.notes.find((note) => note.type === 'acted')?.action;
-      if (action?.type === 'disk') armed = { node: action.node, at: now, op: action.faults.failing.op };
+      const action = notesOf(record).find((note) => note.type === 'acted')?.action;
+      if (action?.type === 'disk') armed = { node: action.node, at: now, op: action.faults.failing!.op };
       if (armed?.node !== record.node || record.effect?.type !== armed.op) return;
 
       delaysUs.push(now - armed.at);
