@@ -1,5 +1,5 @@
 /** The incident report that the terminal and the browser both show. */
-import { pluralize } from '../base/english.ts';
+import { joinWithAnd, pluralize } from '../base/english.ts';
 import { diagnose, type Diagnosis } from './diagnosis/diagnose.ts';
 import { roughDurationText } from './diagnosis/finding.ts';
 import type { LogFileSummary, ParsedLogs } from './log-reader.ts';
@@ -79,8 +79,9 @@ export function explainMissingRootCause({ others, warnings, servers, files }: In
   if (warnings.unrecognized > 0) return 'Zablab has no rule for some of the warnings and errors, so read those first.';
   if (others.length === 0 && servers.every(({ role }) => role === null))
     return 'None of these lines seems to come from a ZooKeeper server or client.';
-  if (files.some(({ unread, isLog }) => isLog && unread > 0))
-    return "The lines that Zablab could read show no failure. Check the lines that it couldn't read.";
+  const incomplete = files.filter(({ unread, isLog, isTruncated }) => isLog && (unread > 0 || isTruncated)).map(({ name }) => name);
+  if (incomplete.length > 0)
+    return `Zablab could read only part of ${joinWithAnd(incomplete)}, and found no failure there. Check the lines that it couldn't read.`;
   if (warnings.total > 0)
     return 'These logs have only warnings that healthy ensembles also log. If something failed, add the logs of the other servers and the clients.';
   return 'Nothing in these logs points to a failure. If there was one, add the logs of the other servers or a longer time span.';
@@ -109,7 +110,7 @@ export function describeLeaderOverlap(overlaps: readonly LeaderOverlap[]): strin
   const longest = longestSpan(overlaps);
   if (longest === null) return null;
   const { old, next, fromMs, toMs, clients } = longest;
-  const both = `${old} and ${next} both acted as the leader from ${formatTimeOfDay(fromMs)} to ${formatTimeOfDay(toMs)}.`;
+  const both = `After ${next} took over, ${old} still considered itself the leader from ${formatTimeOfDay(fromMs)} to ${formatTimeOfDay(toMs)}.`;
   if (clients.length === 0) return both;
   const names = clients.slice(0, NAMED_MAX).map(({ address, session }) => address ?? `session ${session}`);
   const named = `${names.join(', ')}${clients.length > NAMED_MAX ? ', …' : ''}`;

@@ -148,6 +148,13 @@ export function lastIndexAtOrBefore<T>(items: readonly T[], timeOf: (item: T) =>
   return low - 1;
 }
 
+/** Names all servers with an ID that the logs come from or mention. */
+export function serverNames(servers: readonly LoggedServer[]): string[] {
+  const names = new Set(servers.flatMap(({ sid }) => (sid === null ? [] : [`s${sid}`])));
+  for (const { facts } of servers) for (const { about } of facts) if (about.startsWith('s')) names.add(about);
+  return [...names].sort((a, b) => Number(a.slice(1)) - Number(b.slice(1)));
+}
+
 export function periodAt({ periods }: LoggedServer, atMs: number): StatePeriod | undefined {
   return periods[lastIndexAtOrBefore(periods, ({ fromMs }) => fromMs, atMs)];
 }

@@ -17,8 +17,8 @@ export interface IncidentEvent {
 
 export interface IncidentLane {
   readonly name: string;
-  /** `epoch` is empty unless the server is the established leader. */
-  readonly bars: readonly (TimeSpan & { readonly state: ServerState | 'down'; readonly epoch: string })[];
+  /** `epoch` is empty unless the server is the established leader. A process ends at an unknown time while it's `absent` from the log. */
+  readonly bars: readonly (TimeSpan & { readonly state: ServerState | 'absent'; readonly epoch: string })[];
 }
 
 export interface Incident extends Pick<IncidentReport, 'rootCause' | 'others' | 'unrecognized' | 'warnings' | 'caveats'> {
@@ -88,8 +88,8 @@ function isWithin({ fromMs, toMs }: TimeSpan, window: TimeSpan): boolean {
 
 function laneOf(server: LoggedServer, window: TimeSpan): IncidentLane {
   const terms = findLeaderTerms(server).filter((term) => term.fromMs < window.toMs && term.toMs >= window.fromMs);
-  const down = server.absences.filter(({ fromMs }) => fromMs > -Infinity).map((span) => ({ ...span, state: 'down' as const }));
-  const longest = [...server.periods, ...down]
+  const absences = server.absences.filter(({ fromMs }) => fromMs > -Infinity).map((span) => ({ ...span, state: 'absent' as const }));
+  const longest = [...server.periods, ...absences]
     .filter((span) => isWithin(span, window))
     .sort((a, b) => Math.min(b.toMs, window.toMs) - b.fromMs - (Math.min(a.toMs, window.toMs) - a.fromMs));
   const bars = longest.slice(0, BARS_MAX).map(({ state, fromMs, toMs }) => ({

@@ -1,8 +1,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { findMutation } from '../../src/mutations/catalog.ts';
 import { formatReportAsMarkdown } from '../../src/serverlog/markdown.ts';
-import { adviceForEvent, formatLogEvent, type IncidentReport } from '../../src/serverlog/report.ts';
+import { adviceForEvent, explainMissingRootCause, formatLogEvent, type IncidentReport } from '../../src/serverlog/report.ts';
 import { LOG_RULES } from '../../src/serverlog/rules/match.ts';
 import { FROZEN, logLine, reportOn, sample, SAMPLES } from './read.ts';
 import { zablab } from '../support/command-line.ts';
@@ -56,6 +57,8 @@ describe('incidents recorded on three real servers', () => {
     ['cut-off', 'The leader, s3, was cut off from its followers'],
     ['disk-full', "s2's disk is full"],
     ['session-expires', 's3 expires session 0x100002f8e050000 after 4000 ms without a heartbeat'],
+    ['leader-frozen-briefly', 'The leader, s2, froze for at least 14 seconds', 1],
+    ['followers-killed', 's1 and s2 were down, so s3 lost its quorum'],
     // These have port probes, slow fsyncs, and clients that come and go.
     ['busy-leader-frozen', 'The leader, s3, froze for at least 13 seconds', 1],
     ['busy-disks-stall', "s2's disk stalled: an fsync took 12000 ms", 3],
@@ -145,6 +148,8 @@ test("the report doesn't call a log clean when it couldn't read all of it", () =
   expect(formatReportAsMarkdown(reportOn([`Segmentation fault\n${logLine(0, 1, 'INFO', 'LOOKING')}`]))).toContain(
     "Check the lines that it couldn't read",
   );
+  const cut = gzipSync(sample('faults/port-check-at-the-leader.txt')).subarray(0, -20);
+  expect(explainMissingRootCause(reportOn([cut]))).toContain('could read only part of 1.log');
 });
 
 test('a recovery ends an episode, and the evidence comes from the one that never cleared up', () => {

@@ -11,6 +11,7 @@ import { LOG_RULES } from '../../src/serverlog/rules/match.ts';
 import { REQUEST_RULES } from '../../src/serverlog/rules/requests.ts';
 import { SECURITY_RULES } from '../../src/serverlog/rules/security.ts';
 import { incidentViewModel } from '../../src/view/incident.ts';
+import { laneText } from '../../web/text/incident.ts';
 import { longBecause } from '../support/long-test.ts';
 import { inFullRun, repeats } from '../support/sample.ts';
 import { CLIENT_ENTRIES, SERVER_ENTRIES } from './harmless-entries.ts';
@@ -97,7 +98,11 @@ const losesLeader = (seconds: number, sid: number, exception = 'java.io.EOFExcep
 const refusedBy = (seconds: number, sid: number, peer: number): string =>
   warn(seconds, sid, `Cannot open channel to ${peer} at election address /192.0.2.3:3888\njava.net.ConnectException: Connection refused`);
 const opens = (seconds: number, sid: number): string => info(seconds, sid, `Committing global session 0x1${seconds}`);
-const expires = (seconds: number): string => info(seconds, 3, 'Expiring session 0x7a, timeout of 6000ms exceeded');
+const starts = (seconds: number, sid: number): string => info(seconds, sid, 'Starting quorum peer');
+const restarts = (seconds: number, sid: number): string => starts(seconds, sid) + follows(seconds + 1, sid);
+const followerTimesOut = (seconds: number): string =>
+  warn(seconds, 3, 'Unexpected exception in LearnerHandler: \njava.net.SocketTimeoutException: Read timed out');
+const expires = (seconds: number, sid = 3): string => info(seconds, sid, 'Expiring session 0x7a, timeout of 6000ms exceeded');
 const timeAt = (seconds: number): string => info(seconds, 1, '').slice(0, 23);
 
 /** s3 leads until its process ends at 100 s. */
@@ -121,7 +126,9 @@ const stepsDown = info(100, 3, 'Shutdown called. For the reason Not sufficient f
 const busyClients = Array.from({ length: 2100 }, (_, i) => info(101, 1, `Committing global session 0x2${i}`)).join('');
 const losesFollower =
   warn(50, 3, 'Unexpected exception in LearnerHandler: \njava.io.EOFException') + warn(50, 3, 'Connection broken for id 1, my id = 3');
-const failedStart = warn(0, 1, 'Invalid config, exiting abnormally\njava.lang.IllegalArgumentException: myid file is missing');
+const bothRefuse = refusedBy(100, 3, 1) + refusedBy(100, 3, 2);
+const failsToStart = (seconds: number, sid: number): string =>
+  warn(seconds, sid, 'Invalid config, exiting abnormally\njava.lang.IllegalArgumentException: myid file is missing');
 const tooLarge = (seconds: number, session: string): string =>
   warn(seconds, 3, `Close of session ${session}\njava.io.IOException: Len error 1500040`);
 const badCertificate = (thread: string): string => `${timeAt(1)} [myid:1] - WARN  [${thread}] - PKIX path building failed\n`;
@@ -130,14 +137,26 @@ const clientExpires = clientLine(timeAt(100), 'Unable to reconnect to ZooKeeper 
 
 test.for<[string, string, string[]]>([
   ["the leader's heap fills just before it dies", 'heap-full', killed({ s3: heapFull(98, 3) })],
-  [
-    'the leader dies of a full heap and restarts',
-    'heap-full',
-    killed({ s3: heapFull(98, 3) + info(110, 3, 'Starting quorum peer') + follows(111, 3) }),
-  ],
+  ['the leader dies of a full heap and restarts', 'heap-full', killed({ s3: heapFull(98, 3) + restarts(110, 3) })],
   ['the leader outlives a full heap', 'leader-stopped', killed({ s3: heapFull(20, 3) + opens(60, 3) })],
   ["a follower's heap fills before the leader dies", 'leader-stopped', killed({ s1: heapFull(98, 1) })],
-  ["the next leader's heap fills later", 'leader-stopped', killed({ after: leads(101, 2) + heapFull(500, 2) })],
+  ["the next leader's heap fills later, and its log ends", 'heap-full', killed({ after: leads(101, 2) + heapFull(500, 2) })],
+  ['the next leader outlives a full heap', 'leader-stopped', killed({ after: leads(101, 2) + heapFull(500, 2) + expires(600, 2) })],
+  ["the old leader can't start again", 'myid-missing', killed({ s3: starts(110, 3) + failsToStart(110, 3) })],
+  [
+    'the old leader starts at the second attempt',
+    'leader-stopped',
+    killed({ s3: starts(110, 3) + failsToStart(110, 3) + restarts(120, 3) }),
+  ],
+  ['the leader restarts after a client has exited', 'leader-stopped', [leads(0, 3) + expires(20) + restarts(25, 3)]],
+  ['the leader restarts after its heap has filled', 'heap-full', [leads(0, 3) + heapFull(20, 3) + restarts(25, 3)]],
+  ['a follower restarts after a long silence', 'server-stopped', [follows(0, 1) + restarts(50, 1), leads(0, 3) + expires(100)]],
+  ['a follower restarts at once', 'session-timed-out', [follows(0, 1) + restarts(5, 1), leads(0, 3) + expires(100)]],
+  ['a second copy of the leader gets nowhere', 'session-timed-out', [leads(0, 3) + expires(20) + starts(25, 3)]],
+  ["both followers' ports refuse connections", 'majority-stopped', [leads(0, 3) + fsync(99, 3, 12_000) + stepsDown + bothRefuse]],
+  ['a firewall may be what refuses them', 'peer-refuses', [leads(0, 3) + followerTimesOut(100) + stepsDown + bothRefuse]],
+  ['a follower that refuses connections is running', 'peer-refuses', [leads(0, 3) + stepsDown + bothRefuse, follows(0, 1) + opens(110, 1)]],
+  ['a stall is shorter than the timeout', 'leader-closed', [follows(0, 1) + fsync(99, 1, 8000) + losesLeader(100, 1)]],
   ['a full heap prevents the next election', 'heap-full', killed({ after: heapFull(105, 2) })],
   ["the leader's disk stalls before it's killed", 'leader-stopped', killed({ s3: fsync(99, 3, 12_000) })],
   ["the leader's disk stalls while it's silent", 'fsync-stall', frozen({ after: fsync(120, 3, 30_000) })],
@@ -157,7 +176,7 @@ test.for<[string, string, string[]]>([
   ['a client exits after a follower has died', 'follower-gone', [leads(0, 3) + losesFollower + expires(100)]],
   ['a follower has only just left', 'session-timed-out', [leads(0, 3) + losesFollower + expires(55)]],
   ['a follower comes back', 'session-timed-out', [leads(0, 3) + losesFollower + info(70, 3, 'Follower sid: 1 : info : x') + expires(100)]],
-  ['a server starts at the second attempt', 'session-timed-out', [expires(100), failedStart + follows(5, 1)]],
+  ['a server starts at the second attempt', 'session-timed-out', [expires(100), failsToStart(0, 1) + follows(5, 1)]],
   ['a stall covers a session timeout', 'fsync-slow', [leads(0, 3) + expires(100) + fsync(101, 3, 7000)]],
   ["the session's own request is too large", 'request-too-large', [tooLarge(95, '0x7a') + expires(100)]],
   ["another session's request is too large", 'session-timed-out', [tooLarge(95, '0x7b') + expires(100)]],
@@ -184,6 +203,54 @@ test('the root cause quotes the stall that led to the outage, even if another wa
   expect(others[0]?.id).toBe('leader-frozen');
 });
 
+describe('two killed followers', () => {
+  const log = incident('followers-killed');
+  const only = (sid: number): string => log.replaceAll(new RegExp(`^(?!zk${sid}).*\n`, 'gm'), '');
+
+  test('stay the root cause after a stall of any length on any server', () => {
+    fc.assert(
+      fc.property(fc.integer({ min: 1, max: 3 }), fc.integer({ min: 1000, max: 30_000 }), (sid, ms) => {
+        const stall = `zk${sid}  | 2027-01-02 08:29:${sid === 1 ? 46 : 57},600 [myid:${sid}] - WARN  [SyncThread:${sid}:FileTxnLog@1] - fsync-ing the write ahead log in SyncThread:${sid} took ${ms}ms\n`;
+        const entries = [...only(sid).split(/^(?=\S+ +\| 2027)/m), stall].sort((a, b) => a.slice(0, 30).localeCompare(b.slice(0, 30)));
+        const { rootCause, others } = reportOn([1, 2, 3].map((each) => (each === sid ? entries.join('') : only(each))));
+        expect([rootCause?.id, others.some(({ id }) => id.startsWith('fsync'))]).toEqual(['majority-stopped', true]);
+      }),
+      {
+        numRuns: repeats(20, 2),
+        examples: [
+          [2, 6000],
+          [3, 12_000],
+        ],
+      },
+    );
+  });
+
+  test('show in each log alone', () => {
+    expect([1, 2, 3].map((sid) => causeOf(only(sid)))).toEqual(['server-stopped', 'server-stopped', 'majority-stopped']);
+  });
+
+  test("aren't shown as down from their last entry on", () => {
+    expect(
+      incidentViewModel(reportOn([log]))
+        .lanes.map(laneText)
+        .join('\n'),
+    ).toContain('s1: Election; Follower; No log entries; Election');
+  });
+});
+
+test("the report asks for other servers' logs only if some are missing", () => {
+  const logs = [follows(0, 1) + losesLeader(100, 1), leads(0, 2) + opens(200, 2)];
+  const asks = (some: string[]): boolean => /logs?\b/.test(reportOn(some).rootCause!.steps.join(' '));
+  expect([asks(logs.slice(0, 1)), asks(logs)]).toEqual([true, false]);
+});
+
+test("a leader that resumes just after its followers time out wasn't cut off, even if its connections are reset", () => {
+  const reset = warn(101.5, 3, 'Unexpected exception in LearnerHandler: \njava.net.SocketException: Connection reset');
+  expect(causeOf(...frozen({ after: reset + info(102, 3, 'Shutdown called. For the reason Not sufficient followers synced') }))).toBe(
+    'leader-silent',
+  );
+});
+
 test("a member that goes on without its AdminServer is stuck for another reason, and its votes aren't denied", () => {
   const admin = `Problem starting AdminServer
 a.AdminServerException: Problem starting AdminServer on address 0.0.0.0, port 8080 and command URL /commands
@@ -197,7 +264,7 @@ Caused by: java.net.BindException: Address already in use`;
 describe('standalone servers', () => {
   const refuses = (seen: string, ours: string): string =>
     info(1, 1, `Refusing session request for client /192.0.2.7:40112 as it has seen zxid ${seen} our last zxid is ${ours} client must`);
-  const starts = (seconds: number, sid: number): string =>
+  const startsAlone = (seconds: number, sid: number): string =>
     warn(seconds, sid, 'Either no config or no quorum defined in config, running in standalone mode');
 
   test.for<[string, string | undefined, string[]]>([
@@ -205,13 +272,13 @@ describe('standalone servers', () => {
     ["only the server's zxid has epoch 0", 'standalone-refusal', [refuses('0x100000005', '0x44')]],
     ['an empty server refuses the client of an ensemble', 'client-ahead', [refuses('0x100000005', '0x0')]],
     ['a member has data from epoch 0', 'client-ahead', [follows(0, 1) + refuses('0x2f1', '0x44')]],
-    ['two start together', 'standalone-servers', [starts(0, 1), starts(2, 2)]],
-    ['one runs beside a member', 'standalone-servers', [starts(30, 1), info(0, 2, 'LOOKING') + refusedBy(40, 2, 1)]],
-    ['one runs alone', undefined, [starts(0, 1)]],
-    ['two files repeat one start', undefined, [starts(0, 1), starts(0, 2)]],
-    ['one replaces another', undefined, [starts(0, 1), starts(600, 2)]],
-    ['one joins the ensemble later', undefined, [starts(0, 1) + follows(60, 1), leads(0, 2)]],
-    ["one runs while the others' leader dies", 'leader-stopped', [...killed({}), starts(50, 4)]],
+    ['two start together', 'standalone-servers', [startsAlone(0, 1), startsAlone(2, 2)]],
+    ['one runs beside a member', 'standalone-servers', [startsAlone(30, 1), info(0, 2, 'LOOKING') + refusedBy(40, 2, 1)]],
+    ['one runs alone', undefined, [startsAlone(0, 1)]],
+    ['two files repeat one start', undefined, [startsAlone(0, 1), startsAlone(0, 2)]],
+    ['one replaces another', undefined, [startsAlone(0, 1), startsAlone(600, 2)]],
+    ['one joins the ensemble later', undefined, [startsAlone(0, 1) + follows(60, 1), leads(0, 2)]],
+    ["one runs while the others' leader dies", 'leader-stopped', [...killed({}), startsAlone(50, 4)]],
   ])('if %s, the root cause is %s', ([, id, logs]) => {
     expect(causeOf(...logs)).toBe(id);
   });

@@ -47,7 +47,7 @@ export const TOO_MANY_EVENTS_ERROR =
 export const TOO_MUCH_DATA_ERROR = 'These directories hold more than 400 MB of data. Use `zablab inspect` instead.';
 export const NO_DATA_ERROR = 'This directory has no log.* or snapshot.* files.';
 
-const STATES = { leading: 'Leader', following: 'Follower', looking: 'Election', down: 'Down' } as const;
+const STATES = { leading: 'Leader', following: 'Follower', looking: 'Election', absent: 'No log entries' } as const;
 
 export const roleBarText = ({ state, epoch }: IncidentLane['bars'][number]): string =>
   epoch === '' ? STATES[state] : `${STATES[state]}, epoch ${epoch}`;

@@ -1,4 +1,5 @@
 /** Finds a follower that's gone for good. While the others keep their quorum, they log only two closed connections, and never try to reach it. */
+import type { LoggedFact } from '../facts.ts';
 import { formatTimeOfDay } from '../read/timestamp.ts';
 import { periodAt, type LoggedServer } from '../timeline.ts';
 import type { Fault } from './episodes.ts';
@@ -7,12 +8,11 @@ import { roughDurationText, type Finding } from './finding.ts';
 /** Both connections of a process close within this time. */
 const CLOSING_MS = 1000;
 /** If the logs end sooner than this, the follower may be restarting, or the whole ensemble shutting down. */
-const ABSENCE_MS_MIN = 10_000;
+export const ABSENCE_MS_MIN = 10_000;
 
 /** Returns the first departure, or null if there is none. */
 export function findDeparture(servers: readonly LoggedServer[], faults: readonly Fault[]): Finding | null {
   const endMs = Math.max(...servers.filter(({ role }) => role === 'server').map(({ lastMs }) => lastMs));
-  const lastSeen = lastSeenTimes(servers);
   const closings = faults.filter(({ match }) => match.rule.id === 'follower-lost');
   const isDeparture = ({ server, match, lastMs: atMs }: Fault): boolean => {
     if (match.rule.id !== 'election-link-lost' || endMs - atMs < ABSENCE_MS_MIN) return false;
@@ -20,20 +20,17 @@ export function findDeparture(servers: readonly LoggedServer[], faults: readonly
     const closesBoth = closings.some(
       (each) => each.server === server && each.firstMs - CLOSING_MS < atMs && atMs < each.lastMs + CLOSING_MS,
     );
-    return keepsLeading && closesBoth && (lastSeen.get(`s${match.groups['sid']}`) ?? -Infinity) <= atMs + CLOSING_MS;
+    return keepsLeading && closesBoth && !isSeenAfter(`s${match.groups['sid']}`, atMs + CLOSING_MS, servers);
   };
 
   const [report] = faults.filter(isDeparture).sort((a, b) => a.lastMs - b.lastMs);
   return report === undefined ? null : departureFinding(report, endMs);
 }
 
-/** Maps each server to its own last entry, or to the last time that another one heard from it. */
-function lastSeenTimes(servers: readonly LoggedServer[]): Map<string, number> {
-  const times = new Map(servers.map(({ name, lastMs }) => [name, lastMs]));
-  for (const { shows, about, atMs } of servers.flatMap(({ facts }) => facts)) {
-    if (shows === 'hears' || shows === 'follower') times.set(about, Math.max(atMs, times.get(about) ?? -Infinity));
-  }
-  return times;
+/** Whether the server logs anything after this time, or another one hears from it. */
+function isSeenAfter(name: string, afterMs: number, servers: readonly LoggedServer[]): boolean {
+  const isContact = ({ shows, about, atMs }: LoggedFact): boolean => atMs > afterMs && about === name && shows !== 'loses';
+  return servers.some((each) => (each.name === name && each.lastMs > afterMs) || each.facts.some(isContact));
 }
 
 function departureFinding({ server: leader, match, quote, lastMs }: Fault, endMs: number): Finding {

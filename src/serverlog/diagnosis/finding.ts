@@ -3,7 +3,7 @@ import { pluralize } from '../../base/english.ts';
 import { isInReleases, isRelease, modeledRelease } from '../../mutations/releases.ts';
 import { MUTATIONS } from '../../mutations/catalog.ts';
 import type { LogRule, RuleWeight } from '../rules/rule.ts';
-import type { LogQuote, TimeSpan } from '../source.ts';
+import type { LogEvent, LogQuote, TimeSpan } from '../source.ts';
 
 export interface Evidence {
   readonly server: string;
@@ -53,6 +53,18 @@ export function knownBugText(bug: string, release: string | null = null): string
 export function occurrencesText({ count, similar = 0 }: Pick<Finding, 'count' | 'similar'>): string {
   const exact = count - similar === 1 ? 'once' : pluralize(count - similar, 'time');
   return similar === 0 ? exact : `${exact}, and ${pluralize(similar, 'similar entry', 'similar entries')}`;
+}
+
+export function toQuote({ file, line, atMs, message, exception }: LogEvent): LogQuote {
+  return { file, line, atMs, message, exception };
+}
+
+export function inTimeOrder(evidence: readonly Evidence[]): Evidence[] {
+  return evidence.toSorted((a, b) => (a.quotes[0]?.atMs ?? 0) - (b.quotes[0]?.atMs ?? 0));
+}
+
+export function stopAdvice(names: string, when: string): string {
+  return `Find out what stopped ${names}. Check for a restart or deployment, the kernel's OOM killer, and failed liveness probes ${when}.`;
 }
 
 export function roughDurationText(ms: number): string {

@@ -1,12 +1,13 @@
 /** Works out why a leader was lost by comparing its log with those of its followers. */
 import { joinWithAnd } from '../../base/english.ts';
 import { formatTimeOfDay } from '../read/timestamp.ts';
-import type { LogEvent, LogQuote } from '../source.ts';
+import type { LogEvent } from '../source.ts';
 import { syncLimitMs } from '../states.ts';
-import { correctClockSkew, lastIndexAtOrBefore, periodAt, type LoggedServer, type LogTimeline } from '../timeline.ts';
-import { roughDurationText, type Evidence, type Finding } from './finding.ts';
+import { lastIndexAtOrBefore, periodAt, type LoggedServer, type LogTimeline } from '../timeline.ts';
+import { inTimeOrder, roughDurationText, stopAdvice, toQuote, type Evidence, type Finding } from './finding.ts';
+import { downEvidence } from './stops.ts';
 
-export interface LeaderLoss {
+interface LeaderLoss {
   readonly leader: LoggedServer;
   readonly atMs: number;
   /** The first entry in which each follower reports the loss. */
@@ -34,7 +35,9 @@ const EVENTS_AFTER = 2000;
 /** Only the latest losses are examined, which keeps the work linear. */
 const LOSSES_MAX = 200;
 
-export interface DiagnosedLoss extends LeaderLoss {
+export interface DiagnosedLoss extends Pick<LeaderLoss, 'leader' | 'atMs'> {
+  /** When the logs next show a leader, or this server's restart; Infinity if they don't. */
+  readonly untilMs: number;
   readonly finding: Finding;
 }
 
@@ -55,9 +58,9 @@ export function findLeaderLosses({ events: all, servers }: LogTimeline): Diagnos
     );
     const reports = near.filter((each, j) => near.findIndex(({ server }) => server === each.server) === j);
     const loss = { leader, atMs: event.atMs, reports, after, takeover: after.find(({ pattern }) => pattern?.shows === 'established') };
-    const finding = stoppedLeaderFinding(loss) ?? pausedLeaderFinding(loss, servers) ?? partitionedLeaderFinding(loss);
+    const finding = stoppedLeaderFinding(loss, servers) ?? pausedLeaderFinding(loss, servers) ?? partitionedLeaderFinding(loss);
     if (finding === null) continue;
-    losses.push({ ...loss, finding });
+    losses.push({ leader, atMs: event.atMs, untilMs: loss.takeover?.atMs ?? Infinity, finding });
     untilMs = Math.max(event.atMs + SAME_LOSS_WINDOW_MS, loss.takeover?.atMs ?? 0);
   }
   return losses;
@@ -103,10 +106,6 @@ function reportEvidence({ reports }: LeaderLoss, what: string): Evidence {
   };
 }
 
-function toQuote({ file, line, atMs, message, exception }: LogEvent): LogQuote {
-  return { file, line, atMs, message, exception };
-}
-
 function commonFindingFields(loss: LeaderLoss, summary: string) {
   const { takeover, atMs } = loss;
   const outcome =
@@ -124,49 +123,26 @@ function commonFindingFields(loss: LeaderLoss, summary: string) {
   } as const;
 }
 
-function stoppedLeaderFinding(loss: LeaderLoss): Finding | null {
+function stoppedLeaderFinding(loss: LeaderLoss, servers: readonly LoggedServer[]): Finding | null {
   const { leader, atMs, after, reports } = loss;
-  const { name, absences, lastMs, sources, aheadMs } = leader;
-  const absence = absences.find(({ fromMs, toMs }) => fromMs <= atMs + 100 && atMs < toMs && toMs < Infinity);
-  const refusal = after.find(({ match }) => match?.rule.id === 'peer-refuses' && match.groups['sid'] === leader.sid);
-  // A log can also end because it was copied before the incident.
-  const hasEnded = lastMs <= atMs + 100 && refusal !== undefined && refusal.atMs < atMs + SAME_LOSS_WINDOW_MS;
-  const last = sources.at(-1)?.last;
-  if ((absence === undefined && !hasEnded) || last === undefined) return null;
-  const restart = after.find(({ server, pattern }) => server === name && pattern?.state === 'started');
-  const own: Evidence[] =
-    absence === undefined
-      ? [{ server: name, text: `${name}'s log ends while that server is still the leader.`, quotes: [correctClockSkew(last, aheadMs)] }]
-      : restart === undefined
-        ? []
-        : [{ server: name, text: `${name} starts again ${roughDurationText(restart.atMs - atMs)} later.`, quotes: [toQuote(restart)] }];
-  const refused: Evidence[] =
-    refusal === undefined
-      ? []
-      : [{ server: refusal.server, text: `Nothing listens on ${name}'s election port anymore.`, quotes: [toQuote(refusal)] }];
-  const evidence = [
-    reportEvidence(
-      loss,
-      reports[0]?.match?.rule.id === 'leader-silent' ? 'that the leader stopped responding' : 'that the connection to the leader closed',
-    ),
-    ...refused,
-    ...takeoverEvidence(loss),
-    ...own,
-  ];
+  const { name } = leader;
+  const down = downEvidence(name, atMs, { servers, events: after });
+  if (down === null) return null;
+
+  const what =
+    reports[0]?.match?.rule.id === 'leader-silent' ? 'that the leader stopped responding' : 'that the connection to the leader closed';
   return {
     ...commonFindingFields(loss, 'Its process ended, and the followers lost their connections.'),
     explains: [...CONSEQUENCE_RULE_IDS, 'peer-refuses'],
     id: 'leader-stopped',
     title: `The leader, ${name}, stopped or was killed`,
-    evidence: evidence.sort((a, b) => (a.quotes[0]?.atMs ?? 0) - (b.quotes[0]?.atMs ?? 0)),
-    steps: [
-      `Find out what stopped ${name}. Check for a restart or deployment, the kernel's OOM killer, and failed liveness probes at ${formatTimeOfDay(atMs).slice(0, 8)}.`,
-    ],
+    evidence: inTimeOrder([reportEvidence(loss, what), ...down, ...takeoverEvidence(loss)]),
+    steps: [stopAdvice(name, `at ${formatTimeOfDay(atMs).slice(0, 8)}`)],
     scenario: 'failures/leader-crash',
   };
 }
 
-/** A leader that's running steps down about when its followers time out. One that stays silent well beyond that wasn't running. */
+/** A leader that's running steps down within a tick of its followers' timeouts. One that stays silent beyond that wasn't running. */
 function pausedLeaderFinding(loss: LeaderLoss, servers: readonly LoggedServer[]): Finding | null {
   const { leader, atMs, reports, after } = loss;
   const { name, silences } = leader;
@@ -176,7 +152,8 @@ function pausedLeaderFinding(loss: LeaderLoss, servers: readonly LoggedServer[])
     .flatMap(({ sources }) => sources.map((source) => source.settings))
     .find((each) => syncLimitMs(each) !== null);
   const limitMs = settings === undefined ? null : syncLimitMs(settings);
-  if (silence === undefined || timeouts.length === 0 || silence.after.atMs < atMs + (limitMs ?? 10_000) / 2) return null;
+  const tickMs = settings?.get('tickTime') ?? 2000;
+  if (silence === undefined || timeouts.length === 0 || silence.after.atMs < atMs + tickMs) return null;
   // A leader that still has a quorum has no reason to log anything.
   const stepsDown = after.find(({ server, pattern }) => server === name && (pattern?.shows === 'resigns' || pattern?.state === 'looking'));
   if (
@@ -221,21 +198,20 @@ function partitionedLeaderFinding(loss: LeaderLoss): Finding | null {
   const { name } = leader;
   if (reports.some(({ match }) => match?.rule.id === 'leader-closed')) return null;
   const near = after.filter((event) => event.server === name && event.atMs < atMs + SAME_LOSS_WINDOW_MS);
-  const own = near.find(
-    ({ match, exception }) => match?.rule.id.startsWith('follower-') === true && /timed out|reset|abort/.test(exception ?? ''),
-  );
+  const failure = reports.some(({ match }) => match?.rule.id === 'leader-reset') ? /timed out|reset|abort/ : /timed out/;
+  const own = near.find(({ match, exception }) => match?.rule.id.startsWith('follower-') === true && failure.test(exception ?? ''));
   const stepsDown = after.find(({ server, match }) => server === name && match?.rule.id === 'quorum-lost');
   if (own === undefined || stepsDown === undefined || reports.length < 2) return null;
   return {
     ...commonFindingFields(loss, 'It kept running, but its connections to the followers failed at both ends.'),
     id: 'leader-cut-off',
     title: `The leader, ${name}, was cut off from its followers`,
-    evidence: [
+    evidence: inTimeOrder([
       reportEvidence(loss, 'that the connection to the leader failed'),
       { server: name, text: `${name} is running and sees the same failure.`, quotes: [toQuote(own)] },
       { server: name, text: `${name} steps down without a quorum.`, quotes: [toQuote(stepsDown)] },
       ...takeoverEvidence(loss),
-    ].sort((a, b) => (a.quotes[0]?.atMs ?? 0) - (b.quotes[0]?.atMs ?? 0)),
+    ]),
     steps: [
       `Check ${name}'s network. Look at its interface, firewall rules, and any proxy or service mesh at ${formatTimeOfDay(atMs).slice(0, 8)}.`,
     ],

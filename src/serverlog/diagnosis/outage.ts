@@ -13,6 +13,14 @@ export interface Outage {
   readonly causes: readonly Fault[];
 }
 
+/** What comparing the entries has shown. */
+interface CombinedFindings {
+  readonly losses: readonly DiagnosedLoss[];
+  readonly majority: Finding | null;
+  /** Followers that left or restarted. */
+  readonly absences: readonly Finding[];
+}
+
 /** When something was found to be gone, at first and at last, and how long it had to be silent for that. */
 interface Detection {
   readonly firstMs: number;
@@ -26,24 +34,28 @@ const DEFAULT_TIMEOUT_MS = 10_000;
 const REACTION_MS = 1000;
 
 /** Looks for a lost leader, or else a server that's out of the quorum, or else an ended session. */
-export function findOutage(losses: readonly DiagnosedLoss[], departure: Finding | null, all: readonly Fault[]): Outage {
+export function findOutage({ losses, majority, absences }: CombinedFindings, all: readonly Fault[]): Outage {
   const faults = all.filter(({ match: { rule } }) => rule.weight !== 'symptom' && rule.weight !== 'harmless');
   const stalls = faults.filter(({ match }) => match.rule.isStall === true);
   const failures = faults.filter(takesServerOut);
-  const suspects = [...stalls, ...failures].filter(({ server }) => server.role !== 'client');
 
   const stepDowns = all.filter(({ match }) => match.rule.ends === 'quorum');
   if (losses.length > 0 || stepDowns.length > 0) {
+    // A delay can only make something time out, and nothing had to if a majority was down.
+    const suspects = [...(majority === null ? stalls : []), ...failures].filter(({ server }) => server.role !== 'client');
+    const sinceMs = Math.min(...losses.map(({ atMs }) => atMs), ...stepDowns.map(({ firstMs }) => firstMs));
     const isCause = (fault: Fault): boolean =>
-      losses.some((loss) => couldCostLeader(fault, loss)) || stepDowns.some((report) => couldLeadTo(fault, report));
-    return { findingIds: losses.map(({ finding }) => finding.id), reports: stepDowns, causes: suspects.filter(isCause) };
+      losses.some((loss) => couldCostLeader(fault, loss)) ||
+      stepDowns.some((report) => couldLeadTo(fault, report)) ||
+      (fault.firstMs > sinceMs && keepsServerDown(fault));
+    const findingIds = [...losses.map(({ finding }) => finding.id), ...(majority === null ? [] : [majority.id])];
+    return { findingIds, reports: stepDowns, causes: suspects.filter(isCause) };
   }
 
   const partings = all.filter(({ match }) => match.rule.ends === 'following');
-  if (failures.length > 0 || partings.length > 0 || departure !== null) {
+  if (failures.length > 0 || partings.length > 0 || absences.length > 0) {
     const isCause = (stall: Fault): boolean => partings.some((report) => areLinked(stall, report) && couldLeadTo(stall, report));
-    const findingIds = departure === null ? [] : [departure.id];
-    return { findingIds, reports: [...failures, ...partings], causes: stalls.filter(isCause) };
+    return { findingIds: absences.map(({ id }) => id), reports: [...failures, ...partings], causes: stalls.filter(isCause) };
   }
 
   const sessionEnds = faults.filter(({ match }) => match.rule.ends === 'session');
@@ -70,27 +82,34 @@ function takesServerOut(fault: Fault): boolean {
   return leavesRole || (isFatal && !isOver(fault));
 }
 
+/** A server that's still down when the logs end matters more than a failover that came before. */
+function keepsServerDown(fault: Fault): boolean {
+  const last = fault.server.periods.at(-1);
+  const keepsRole = last !== undefined && last.state !== 'looking' && last.toMs - fault.lastMs > DEFAULT_TIMEOUT_MS;
+  return fault.match.rule.weight === 'fatal' && !isOver(fault) && !keepsRole;
+}
+
 /** The logs show what happened to this leader, so only its own death or stall can be behind it. */
-function couldCostLeader(fault: Fault, { leader, atMs, takeover, finding }: DiagnosedLoss): boolean {
+function couldCostLeader(fault: Fault, { leader, atMs, untilMs, finding }: DiagnosedLoss): boolean {
   const { server, match, firstMs } = fault;
   const detection = { firstMs: atMs, lastMs: atMs, timeoutMs: timeoutOf(leader) };
   if (match.rule.isStall === true) return server === leader && finding.id !== 'leader-stopped' && fillsTimeout(fault, detection);
-  if (match.rule.weight !== 'fatal') return false;
 
-  // If no election ends the outage, any server that's down may be the reason.
-  const untilMs = takeover?.atMs ?? Infinity;
-  if (untilMs - atMs > TRANSIENT_MS_MAX) return firstMs < untilMs && lastsUntil(fault, detection);
-
-  // A leader that froze can say why only once it resumes.
-  const lastWordMs = (finding.silence?.toMs ?? atMs) + REACTION_MS;
-  return server === leader && firstMs <= lastWordMs && lastsUntil(fault, detection);
+  // If no election ends the outage, any server that's down may be the reason. A leader that froze can say why only once it resumes.
+  const isSuspect = server === leader || untilMs - atMs > TRANSIENT_MS_MAX;
+  const lastWordMs = Math.max(untilMs, finding.silence?.toMs ?? atMs) + REACTION_MS;
+  return match.rule.weight === 'fatal' && isSuspect && firstMs <= lastWordMs && lastsUntil(fault, detection);
 }
 
 /** Whether the fault happened at the right time to cause what the report shows. */
 function couldLeadTo(fault: Fault, report: Fault): boolean {
   const { firstMs, lastMs, match, server } = report;
   const detection = { firstMs, lastMs, timeoutMs: Number(match.groups['ms'] ?? timeoutOf(server)) };
-  if (fault.match.rule.isStall === true) return fillsTimeout(fault, detection);
+  if (fault.match.rule.isStall === true) {
+    // Servers ping each other twice per tick, so a peer gives up only if the stall is as long as the whole timeout.
+    const isLongEnough = match.rule.ends === 'session' || Number(fault.match.groups['ms']) >= detection.timeoutMs;
+    return isLongEnough && fillsTimeout(fault, detection);
+  }
 
   // A dead peer is noticed only in the election that follows. A weak entry at that point is just another consequence.
   const untilMs = fault.match.rule.weight === 'weak' ? lastMs : recoveryMs(report);

@@ -5,9 +5,10 @@ import { isOver, lengthMs, type Episode, type Fault } from './episodes.ts';
 import { knownBugInRelease, occurrencesText, type Finding } from './finding.ts';
 
 const EVIDENCE_MAX = 4;
+const ADD_LOGS_ADVICE = "Add the other servers' logs. They show what happened at the other end of the connection.";
 
 /** If some of a rule's entries are `involved` in the outage, its finding quotes only those. */
-export function ruleFindings(sightings: readonly (readonly Episode[])[], involved: ReadonlySet<Fault>): Finding[] {
+export function ruleFindings(sightings: readonly (readonly Episode[])[], involved: ReadonlySet<Fault>, lacksLogs: boolean): Finding[] {
   const byRule = new Map<string, Episode[]>();
   const isInvolved = ({ bursts }: Episode): boolean => bursts.some((burst) => involved.has(burst));
   const preferInvolved = (all: readonly Episode[]): readonly Episode[] => (all.some(isInvolved) ? all.filter(isInvolved) : all);
@@ -22,11 +23,11 @@ export function ruleFindings(sightings: readonly (readonly Episode[])[], involve
 
   return [...byRule.values()].flatMap((all) => {
     all.sort((a, b) => Number(isOver(a)) - Number(isOver(b)) || a.quote.atMs - b.quote.atMs);
-    return findingOf(all, preferInvolved(all));
+    return findingOf(all, preferInvolved(all), lacksLogs);
   });
 }
 
-function findingOf(all: readonly Episode[], quoted: readonly Episode[]): Finding[] {
+function findingOf(all: readonly Episode[], quoted: readonly Episode[], lacksLogs: boolean): Finding[] {
   const [first] = quoted;
   if (first === undefined) return [];
   const { match, server, quote } = first;
@@ -35,6 +36,7 @@ function findingOf(all: readonly Episode[], quoted: readonly Episode[]): Finding
   const repeats = all.reduce((sum, seen) => sum + (text(rule.title, seen) === text(rule.title) ? repeatsOf(seen) : 0), 0);
   // Harmless entries about other servers or files would only make this one look worse.
   const count = rule.weight === 'harmless' ? repeats : all.reduce((sum, seen) => sum + seen.count, 0);
+  const needsLogs = lacksLogs && (rule.ends === 'following' || rule.ends === 'quorum');
   return [
     {
       id: rule.id,
@@ -46,7 +48,7 @@ function findingOf(all: readonly Episode[], quoted: readonly Episode[]): Finding
         text: evidenceText(text(rule.title, seen), seen, quoted.length),
         quotes: [seen.quote],
       })),
-      steps: (rule.steps ?? []).map((step) => text(step)),
+      steps: [...(needsLogs ? [ADD_LOGS_ADVICE] : []), ...(rule.steps ?? []).map((step) => text(step))],
       scenario: rule.scenario ?? null,
       bug: knownBugInRelease(rule, server.release),
       release: server.release,

@@ -246,7 +246,7 @@ const following: readonly LogRule[] = [
     and: FOLLOWING,
     title: '{who} loses its leader, which stopped responding',
     why: 'It heard nothing for syncLimit × tickTime. The leader was paused or overloaded, or the network dropped its packets.',
-    steps: ["Read the leader's log. It shows whether the leader froze or was cut off."],
+    steps: ['Check the leader and its network. Look at its GC log, swap activity, and firewall rules at that time.'],
     scenario: 'failures/deposed-leader',
   },
   {
@@ -257,7 +257,7 @@ const following: readonly LogRule[] = [
     and: FOLLOWING,
     title: '{who} loses its leader, which closed the connection',
     why: 'The leader stopped, stepped down, or dropped this follower.',
-    steps: ["Read the leader's log, which should say why."],
+    steps: ['Check whether the leader was restarted, or this server was too slow to answer it.'],
   },
   {
     id: 'leader-reset',
@@ -266,7 +266,7 @@ const following: readonly LogRule[] = [
     when: /Connection reset|Broken pipe|connection abort/,
     and: FOLLOWING,
     title: '{who} loses its leader because the connection was reset',
-    steps: ["Read the leader's log, which shows whether the leader or the network closed the connection."],
+    steps: ['Check whether the leader was restarted, or a firewall or proxy closed the connection.'],
   },
   {
     id: 'commit-before-proposal',
@@ -329,7 +329,7 @@ const leading: readonly LogRule[] = [
     when: /Not sufficient followers synced|reason: Only \d+ followers, need/,
     title: '{who} steps down because it has lost its quorum',
     why: 'Too many followers disconnected or were silent for syncLimit × tickTime.',
-    steps: ["Read the followers' logs. If they all left at once, look at this server and its network first."],
+    steps: ['Check that the followers were running. If they all left at once, look at this server and its network first.'],
     scenario: 'failures/leader-in-minority',
   },
   {
@@ -391,7 +391,7 @@ const leading: readonly LogRule[] = [
     and: LEARNER,
     title: '{who} loses a follower that stopped responding',
     why: 'The limit is initLimit × tickTime while a follower synchronizes, and syncLimit × tickTime afterward.',
-    steps: ["Read that follower's log. Check its disk, its GC pauses, and the network."],
+    steps: ["Check that follower's disk, its GC pauses, and the network."],
   },
   {
     id: 'follower-lost',
@@ -399,7 +399,7 @@ const leading: readonly LogRule[] = [
     when: /EOFException|Connection reset|Broken pipe|connection abort|Socket closed/,
     and: LEARNER,
     title: '{who} loses a connection on its quorum port',
-    steps: ["Read the followers' logs, which should say why."],
+    steps: ['Check whether a follower stopped or started an election at that time.'],
   },
   {
     id: 'reconfig-disabled',

@@ -102,7 +102,7 @@ export const REQUEST_RULES: readonly LogRule[] = [
     isInfo: true,
     when: /^Expiring session (?<session>\w+), timeout of (?<ms>\d+) ?ms exceeded/,
     title: '{who} expires session {session} after {ms} ms without a heartbeat',
-    why: "The client was paused, was cut off, or exited without closing its session. The session's ephemeral znodes are deleted.",
+    why: 'Heartbeats stop if the client exits without closing its session, if the network fails, or if either side is paused. Closing a session deletes its ephemeral znodes.',
     steps: ['Check that client. Its own log and its GC log show whether it paused.'],
     scenario: 'basics/session-expiry',
   },
