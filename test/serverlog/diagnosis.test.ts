@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { gzipSync } from 'node:zlib';
+import { constants, gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { findMutation } from '../../src/mutations/catalog.ts';
 import { formatReportAsMarkdown } from '../../src/serverlog/markdown.ts';
@@ -148,7 +148,7 @@ test("the report doesn't call a log clean when it couldn't read all of it", () =
   expect(formatReportAsMarkdown(reportOn([`Segmentation fault\n${logLine(0, 1, 'INFO', 'LOOKING')}`]))).toContain(
     "Check the lines that it couldn't read",
   );
-  const cut = gzipSync(sample('faults/port-check-at-the-leader.txt')).subarray(0, -20);
+  const cut = gzipSync(logLine(0, 1, 'INFO', 'LOOKING'), { finishFlush: constants.Z_SYNC_FLUSH });
   expect(explainMissingRootCause(reportOn([cut]))).toContain('could read only part of 1.log');
 });
 
