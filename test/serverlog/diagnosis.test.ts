@@ -1,5 +1,4 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { constants, gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { findMutation } from '../../src/mutations/catalog.ts';
 import { formatReportAsMarkdown } from '../../src/serverlog/markdown.ts';
@@ -148,8 +147,9 @@ test("the report doesn't call a log clean when it couldn't read all of it", () =
   expect(formatReportAsMarkdown(reportOn([`Segmentation fault\n${logLine(0, 1, 'INFO', 'LOOKING')}`]))).toContain(
     "Check the lines that it couldn't read",
   );
-  const cut = gzipSync(logLine(0, 1, 'INFO', 'LOOKING'), { finishFlush: constants.Z_SYNC_FLUSH });
-  expect(explainMissingRootCause(reportOn([cut]))).toContain('could read only part of 1.log');
+  const whole = reportOn([logLine(0, 1, 'INFO', 'LOOKING')]);
+  const files = whole.files.map((file) => ({ ...file, isTruncated: true }));
+  expect(explainMissingRootCause({ ...whole, files })).toContain('could read only part of 1.log');
 });
 
 test('a recovery ends an episode, and the evidence comes from the one that never cleared up', () => {
