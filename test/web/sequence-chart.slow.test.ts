@@ -132,6 +132,11 @@ test('only the phases before the current one can fold', () => {
   expect(gists('established')).toEqual(['s1 and s2 vote for s2', 's1 and s2 promised']);
 });
 
+test('an ack on a connection that has closed is drawn as lost', () => {
+  const { rows } = atLast(playTo(sessionAt('bugs/write-waits-for-old-voters', 0), 2), 'ack');
+  expect(rows.filter(({ name }) => name === 'ACK').map(({ trouble }) => trouble)).toEqual(Array(2).fill('lost on its way to s3'));
+});
+
 test('a paused server is marked', () => {
   const { lines } = lastWrite(script('{ pause: s1 }, { alice: set /a 1 }'));
   expect(lines.filter(({ role }) => role === 'paused')).toMatchObject([{ name: 's1' }]);

@@ -81,12 +81,20 @@ export function recordTranscript(transcript: Transcript, world: World): void {
   }
 
   if (effect?.type !== 'send' || !isCharted(effect.packet)) return;
-  const link = linkOf(world, effect.link);
-  const side = link === null ? -1 : sideAt(link, node);
-  if (link === null || side === -1) return;
+  const to = findPeer(transcript, world, effect.link, node);
+  if (to === undefined) return;
 
-  const to = link.ends[otherSide(side)].node;
-  transcript.push({ event, at, from: node, to, link: link.id, packet: effect.packet, received: 0, receivedAt: 0, mishap });
+  transcript.push({ event, at, from: node, to, link: effect.link, packet: effect.packet, received: 0, receivedAt: 0, mishap });
+}
+
+/** A thread can still write to a connection that's gone. Its packet is lost, and only an earlier message says whom it was for. */
+function findPeer(transcript: Transcript, world: World, id: number, node: number): number | undefined {
+  const link = linkOf(world, id);
+  const side = link === null ? -1 : sideAt(link, node);
+  if (link !== null && side !== -1) return link.ends[otherSide(side)].node;
+
+  const earlier = transcript.findLast((each): each is Message => 'packet' in each && each.link === id);
+  return earlier?.from === node ? earlier.to : earlier?.from;
 }
 
 /** A server's ping matters only if it keeps a session alive. */
