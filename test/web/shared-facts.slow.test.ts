@@ -70,6 +70,22 @@ test('an outage has one length on the card and the strip, and what the clients m
   expect([whole.isUnfinished, formatOutage(whole)]).toEqual([true, '13.0 s']);
 });
 
+test.for([
+  [3, 5],
+  [5, 6.3],
+] as const)('with %d servers and the leader isolated at %d s, the strip has no other length before the card', ([servers, second]) => {
+  const session = playTo(openLive(servers), second, { isolate: 'leader' });
+  const labels = new Set<string>();
+  for (let now = second + 2; logOf(session).live.faults.results.length === 0; now += 0.5) {
+    for (const stall of frameAt(playTo(session, now), ALL).timeline!.stalls) labels.add(stallLabels(stall)[0]!);
+  }
+
+  const [, total] = impactText(cardOf(playTo(session, second + 20)));
+  const bounds = [...labels].flatMap((label) => /^No writes for at least ([\d.]+) s$/.exec(label)?.[1] ?? []);
+  expect([...labels].slice(bounds.length)).toEqual([`No writes for ${total}`]);
+  expect(Number(bounds.at(-1))).toBeLessThanOrEqual(parseFloat(total));
+});
+
 test.for(['services/group-membership', 'services/lock'])("in %s, a dead client's countdown ends when its session does", (id) => {
   const session = sessionAt(id, 0);
   const deadlines = new Set([2.1, 2.2, 2.3, 2.5, 3, 5].flatMap((second) => deadlineAt(session, second) ?? []));

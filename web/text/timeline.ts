@@ -71,11 +71,9 @@ export function paceText({ factor, step }: Pace): string {
 export const LATENCY_LABELS = { low: '2 ms', high: '10 s' } as const;
 
 /** From longest to shortest. */
-export function stallLabels({ from, to, hasResumed, isDowntime }: StallSpan): readonly string[] {
-  if (isDowntime) return [`No writes for ${timeSpanText(to - from)}`, timeSpanText(to - from)];
-
-  const length = `${hasResumed ? '' : 'at least '}${tenthsText(to - from)}`;
-  return [`Clients waited ${length}`, `Waited ${length}`, length];
+export function stallLabels({ from, to, isLowerBound, isDowntime }: StallSpan): readonly string[] {
+  const length = isLowerBound ? `at least ${tenthsText(to - from)}` : timeSpanText(to - from);
+  return isDowntime ? [`No writes for ${length}`, length] : [`Clients waited ${length}`, `Waited ${length}`, length];
 }
 export const AHEAD_LABELS: Partial<Record<CountdownKind, string>> = { follower: 'starts an election', leader: 'steps down' };
 

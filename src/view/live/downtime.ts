@@ -21,7 +21,7 @@ export function findDowntime(
   if (recoveredAt === null) return null;
 
   const before = actions.filter(({ at }) => at <= recoveredAt);
-  const lostAt = before[before.findLastIndex(({ hasQuorum }) => hasQuorum) + 1]?.at ?? Infinity;
+  const lostAt = findQuorumLoss(before);
   if (winner === undefined) return stall === undefined || lostAt === Infinity ? null : { from: lostAt, to: stall.to };
 
   const former = eventLog.processes.servers.findLast(({ role, event }) => role === 'leader' && event < winner.event);
@@ -34,6 +34,30 @@ export function findDowntime(
 
   const stalledAt = lostAt === Infinity ? Math.max(stall?.from ?? Infinity, before.at(-1)?.at ?? 0) : Infinity;
   return { from: Math.min(from, stalledAt), to };
+}
+
+/** Returns the downtime that a stall's card will report, or its part so far; null if there's none, or if the card is already there at event `id`. */
+export function predictDowntime(eventLog: EventLog, stall: Stall, id: number): Downtime | null {
+  const { actions, results } = eventLog.live.faults;
+  const card = results[countUpToEvent(results, id) - 1];
+  if (card !== undefined && stall.isOver && stall.to <= card.at) return null;
+
+  const since = card?.isSettled === false ? card.faults[0].event - 1 : (card?.event ?? 0);
+  const pending = actions.slice(countUpToEvent(actions, since), countUpToEvent(actions, id));
+  const onset = pending.find(({ isRepair }) => !isRepair);
+  if (onset === undefined) return null;
+
+  const winners = eventLog.processes.servers.filter(({ role, event }) => role === 'leader' && event >= onset.event && event <= id);
+  if (winners.length > 1) return null;
+  if (stall.isOver) return findDowntime(eventLog, pending, winners[0], stall);
+
+  const lostAt = findQuorumLoss(pending);
+  return lostAt === Infinity ? null : { from: lostAt, to: stall.to };
+}
+
+/** Returns when the actions cost the working quorum for the last time; Infinity if it's there after them. */
+function findQuorumLoss(actions: readonly FaultAction[]): number {
+  return actions[actions.findLastIndex(({ hasQuorum }) => hasQuorum) + 1]?.at ?? Infinity;
 }
 
 function findElectionStart({ live: { steps } }: EventLog, former: RoleChange, winner: RoleChange): number {

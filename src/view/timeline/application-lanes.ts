@@ -18,7 +18,7 @@ export type ApplicationSpan = AxisRange & { readonly name: string } & (
     | { readonly kind: 'holder' | 'role' | 'down' | 'outage' }
     | { readonly kind: 'leader'; readonly epoch: number }
     /** `processes` names those that tried, if the run has programs. The others may have had nothing to write. */
-    | { readonly kind: 'stall'; readonly hasResumed: boolean; readonly isDowntime: boolean; readonly processes: readonly string[] }
+    | { readonly kind: 'stall'; readonly isLowerBound: boolean; readonly isDowntime: boolean; readonly processes: readonly string[] }
   );
 
 export interface ApplicationLane {

@@ -1,13 +1,14 @@
 /** The Timeline pane. The visible range is divided into cells of a few pixels, and a lane shows at most one thing of each kind per cell. */
 import type { Zxid } from '../../base/zxid.ts';
 import { STUCK_US } from '../../measurements/outages.ts';
+import { predictDowntime, type Downtime } from '../live/downtime.ts';
 import type { Stall } from '../live/requests.ts';
 import { outagesSince } from '../live/stalls.ts';
 import { groupByKey } from '../logs/collapse.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { ongoingFaults, type FaultEvent, type LaneMark, type OngoingFault } from '../record/lane-history.ts';
 import { firstIndexBeyond } from '../record/binary-search.ts';
-import { latestResults, type FaultResult } from '../live/fault-results.ts';
+import { latestResults } from '../live/fault-results.ts';
 import { defaultRange, WINDOW_US, roundTickInterval, wholeRange, type AxisRange } from './axis.ts';
 import { requestMarks, type RequestMark } from './request-marks.ts';
 import { applicationLanes, type ApplicationLane, type ApplicationSpan } from './application-lanes.ts';
@@ -90,7 +91,7 @@ const REQUEST_CELLS = 2;
 const GROUP_MAX = 15;
 
 export interface StallSpan extends AxisRange {
-  readonly hasResumed: boolean;
+  readonly isLowerBound: boolean;
   /** Whether it's a card's time in which no write was possible. */
   readonly isDowntime: boolean;
 }
@@ -123,7 +124,7 @@ export function timelineViewModel(
   const phases = new Map(groupByKey(eventLog.processes.servers, ({ node }) => String(node)).map((own) => [own[0].node, own]));
   const stalls = outagesSince(eventLog, from, events, length)
     .filter((stall) => stall.from < to && stall.to - stall.from >= Math.max(STUCK_US, cellUs))
-    .map((stall) => asOnCard(stall, hasPrograms(ensemble) ? [] : latestResults(eventLog.live.faults, events, RESULTS_MAX)));
+    .map((stall) => asOnCard(stall, hasPrograms(ensemble) ? [] : listDowntimes(eventLog, stall, events)));
   const laneWindow = { from, to, length, slotUs: REQUEST_CELLS * cellUs };
   const requests = history.requests.length === 0 ? null : requestMarks(history.requests, range, laneWindow.slotUs, length, stalls, pinned);
   return {
@@ -151,10 +152,16 @@ export function timelineViewModel(
   };
 }
 
-/** An outage has one length, so a stall gives way to the downtime that its card reports. */
-function asOnCard({ from, to, hasResumed }: Stall, results: readonly FaultResult[]): StallSpan {
-  const downtime = results.find((result) => result.downtime !== null && result.downtime.from < to && from < result.downtime.to)?.downtime;
-  return { from, to, ...downtime, hasResumed, isDowntime: downtime !== undefined };
+function listDowntimes(eventLog: EventLog, stall: Stall, id: number): Downtime[] {
+  const reported = latestResults(eventLog.live.faults, id, RESULTS_MAX).map(({ downtime }) => downtime);
+  return [...reported, predictDowntime(eventLog, stall, id)].filter((downtime) => downtime !== null);
+}
+
+/** An outage has one length, so a stall gives way to the downtime that its card reports, even before the card is due. */
+function asOnCard({ from, to, isOver, hasResumed }: Stall, downtimes: readonly Downtime[]): StallSpan {
+  const downtime = downtimes.find((each) => each.from < to && from < each.to);
+  if (downtime === undefined) return { from, to, isLowerBound: !hasResumed, isDowntime: false };
+  return { ...downtime, isLowerBound: !isOver && downtime.to === to, isDowntime: true };
 }
 
 function stallSpans({ live }: EventLog, ensemble: Ensemble, stalls: TimelineViewModel['stalls']): ApplicationSpan[] {
