@@ -21,7 +21,7 @@ export function syncLabel(part: SyncPart): SyncLabel {
   switch (part.kind) {
     case 'report':
       if (part.lastZxid <= 0) return plain('ACKEPOCH', 'my log is empty');
-      return plain('ACKEPOCH', `my log ends at ${zxidText(part.lastZxid)}`, `ACKEPOCH ${zxidText(part.lastZxid)}`);
+      return plain('ACKEPOCH', `I’m at zxid ${zxidText(part.lastZxid)}`, `ACKEPOCH ${zxidText(part.lastZxid)}`);
     case 'parcel':
       return parcelLabel(part);
     case 'ack':

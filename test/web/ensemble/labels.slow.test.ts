@@ -214,7 +214,7 @@ test('on a phone, the key has the plain words that a rejoining server’s link h
     return buildDotKey(picture, keyRoom(picture.layout.rooms, false)).flat();
   });
   expect(keys.map(({ meaning }) => meaning)).toEqual([
-    'ACKEPOCH: my log ends at 1.4',
+    'ACKEPOCH: I’m at zxid 1.4',
     'TRUNC: go back to 1.3',
     'ACK of NEWLEADER: it’s all on my disk',
     'UPTODATE: you may serve clients',
