@@ -24,9 +24,10 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   inFullRun(() => {
-    test("a bug's page leads with the broken condition, which links to the run and to the Zab page", async () => {
+    test("a bug's step has the broken condition, which links to the run and to the Zab page", async () => {
       const page = await bench.open('#bug=ZOOKEEPER-4643');
-      await page.locator('.broken-rule .firing-broken', { hasText: "the leader's history is already on its disk" }).waitFor();
+      const step = page.locator('.bug-card', { hasText: 'saves its epoch' });
+      await step.locator('.broken-rule .firing-broken', { hasText: "the leader's history is already on its disk" }).waitFor();
       await page.getByRole('link', { name: /s1 breaks a rule of Zab/ }).click();
       await atEvent(page, 713);
       await showProtocol(page);

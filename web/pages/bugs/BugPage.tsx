@@ -1,7 +1,7 @@
 /** One bug: what goes wrong, the steps of its run, the fix, the affected releases, and the evidence. */
 import type { ReactElement } from 'react';
-import type { ExplanationStep } from '../../../src/explain/steps/explanation.ts';
 import { BUG_CATEGORY_TEXT } from '../../../src/text/bugs/releases.ts';
+import { findRuleStep } from '../../../src/view/rule-step.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
 import { StepBadge } from '../../browser/ui/StepBadge.tsx';
@@ -80,8 +80,7 @@ function BugSteps({ bug }: { readonly bug: CatalogBug }): ReactElement | null {
   if (typeof run === 'string') return <p className="bug-steps error">{BUG_PAGE_TEXT.failed(run)}</p>;
   if (run === undefined) return <output className="bug-waiting muted">{BUG_PAGE_TEXT.running}</output>;
   const { steps, invariant, brokenRule } = run.explanation;
-  const distanceOf = ({ event }: ExplanationStep): number => Math.abs(event - (brokenRule?.event ?? 0));
-  const [breaking] = steps.toSorted((a, b) => distanceOf(a) - distanceOf(b));
+  const ruleStep = findRuleStep(run.explanation);
   return (
     <ol className="bug-steps" aria-label={BUG_PAGE_TEXT.steps} data-steps={steps.length}>
       {steps.map(({ number, kind, event, title, text, contrast, sequel, mistake }, i) => (
@@ -97,7 +96,7 @@ function BugSteps({ bug }: { readonly bug: CatalogBug }): ReactElement | null {
             <p className="muted">{contrast === null ? `${text} ${sequel}` : text}</p>
             {contrast !== null && <BugVersusFix contrast={contrast} />}
             {contrast !== null && sequel !== '' && <p className="muted">{sequel}</p>}
-            {brokenRule !== null && number === breaking?.number && (
+            {brokenRule !== null && number === ruleStep?.number && (
               <BrokenRuleCard brokenRule={brokenRule} target={`#s=${bug.scenario?.id}&e=${brokenRule.event}`} />
             )}
             {kind === 'violation' && (

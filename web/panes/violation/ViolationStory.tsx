@@ -1,6 +1,7 @@
 /** Story's account of the run's leading violation: the verdict, and the numbered steps that lead to it. */
 import { lazy, Suspense, type ReactElement } from 'react';
 import type { Explanation, ExplanationStep } from '../../../src/explain/steps/explanation.ts';
+import { findRuleStep } from '../../../src/view/rule-step.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { goTo } from '../../run/controller.ts';
 import { hasBugsEnabled } from '../../run/bug-toggle.ts';
@@ -56,8 +57,7 @@ export function ViolationSteps({ explanation }: { readonly explanation: Explanat
   const reached = useStore(({ cursor }) => steps.findLast(({ event }) => event <= cursor.event)?.event ?? -1);
   const isPast = useStore(({ cursor }) => cursor.event > (last?.event ?? 0));
   const canContinue = useStore((state) => state.cursor.nextAt !== null && !isRunPlaying(state));
-  const distanceToRule = ({ event }: ExplanationStep): number => Math.abs(event - (brokenRule?.event ?? 0));
-  const [ruleStep] = brokenRule === null ? [] : steps.toSorted((a, b) => distanceToRule(a) - distanceToRule(b));
+  const ruleStep = findRuleStep(explanation);
 
   return (
     <ol className="violation-steps" aria-label={VIOLATION_TEXT.steps}>
