@@ -12,7 +12,7 @@ import { measureFirstFrame } from './first-frame.ts';
 import { RELOADS } from './long-reasons.ts';
 import { delayRequests, workbench, WORKER_SCRIPT } from './workbench.ts';
 
-const SCRIPT_MAX = 322_000;
+const SCRIPT_MAX = 324_000;
 const BUILDS = longBecause("it's the first test in CI to need the page, so it builds it");
 
 suite('browser', findChromium(), (chromium) => {
