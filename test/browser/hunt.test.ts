@@ -78,6 +78,19 @@ suite('browser', findChromium(), (chromium) => {
       await page.locator('.hunt-results > li').waitFor();
     });
 
+    test('a running hunt keeps the counts of its rules folded', async () => {
+      const page = await open('#hunt');
+      await page.getByRole('radio', { name: 'Your change to Zab' }).click();
+      await page.getByRole('textbox', { name: 'Your change to Zab' }).fill('export const exitsWhenNotTruncated = false;');
+      await page.getByRole('button', { name: 'Start the hunt' }).click();
+      const counts = page.getByText(/exitsWhenNotTruncated was consulted/);
+      await counts.waitFor({ state: 'attached' });
+      expect(await counts.isVisible()).toBe(false);
+      await page.getByText('What the hunt searched').click();
+      await counts.waitFor();
+      await page.getByRole('button', { name: 'Stop', exact: true }).click();
+    });
+
     test('a harmless change gets a short run, which opens beside the same run without it', async () => {
       const page = await open('#hunt');
       await page.getByRole('radio', { name: 'Your change to Zab' }).click();

@@ -9,7 +9,7 @@ import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
 import { COMPUTES } from './long-reasons.ts';
-import { cursorOf, dropText, eventOf, titled, workbench } from './workbench.ts';
+import { cursorOf, delayRequests, dropText, eventOf, titled, workbench } from './workbench.ts';
 
 const EXPERIMENT = `name: Which fault is worse?
 vary:
@@ -53,6 +53,18 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   inFullRun(() => {
+    test("a question's page shows the stored results until a run has finished", async () => {
+      const page = await openWindow('#what-if');
+      const release = await delayRequests(page, /\/job-worker-[^/]*\.js$/);
+      await page.getByRole('link', { name: /leader fails/ }).click();
+      const stored = page.locator('.experiment-stored', { hasText: 'Stored results' });
+      await stored.locator('.plot-points path').first().waitFor({ state: 'attached' });
+
+      release();
+      await page.getByText(/^So far, /).waitFor();
+      expect(await stored.count()).toBe(0);
+    });
+
     test('a dropped experiment gives the files that the library gives, and a dot opens its run', async () => {
       const page = await openWindow('#what-if');
       await dropText(page, EXPERIMENT);

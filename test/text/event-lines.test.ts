@@ -27,6 +27,13 @@ test('--level detail keeps the bookkeeping and the rule IDs', async () => {
   for (const detail of ['is now LOOKING', '[SYNC-02]', 'calls get /motd']) expect(out).toContain(detail);
 });
 
+test("an observer's vote for nobody has no epoch or zxid", async () => {
+  const stdin = 'ensemble: { servers: 3, observers: 1 }\nscript: [{ until: all serving }]';
+  const { out } = await zablab(['run', '-', '--level', 'detail'], { stdin });
+  expect(out).toMatch(/votes for nobody(?! \()/);
+  expect(out).not.toContain('nobody (');
+});
+
 test('a run that violates an invariant as expected says so instead of OK, and exits with 0', async () => {
   const { code, out } = await zablab(['run', 'bugs/zookeeper-4643']);
   expect(code).toBe(0);
