@@ -142,6 +142,17 @@ inFullRun(() => {
   });
 });
 
+test('--against leaves out failing steps if the other checkout has none', async () => {
+  const { folder } = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false');
+  const ignoresSettings = `import { parentPort } from 'node:worker_threads';
+  parentPort.on('message', () => parentPort.postMessage({ hashes: ['1 1'] }));`;
+  writeFileSync(join(folder, 'dist/cli/hunt-worker.js'), ignoresSettings);
+
+  const { out, err } = await hunt('--against', folder, '--runs', '1', '--strategy', 'thorough', '--no-shrink', '--json');
+  expect(err).toContain("doesn't take walks that make a step fail");
+  expect(JSON.parse(out).failsSteps).toBe(false);
+});
+
 test("--against refuses a folder that can't repeat the runs", longBecause('it starts another build for each refusal'), async () => {
   const { folder } = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false');
   const withoutHashes = "import { parentPort } from 'node:worker_threads'; parentPort.on('message', () => parentPort.postMessage({}));";
