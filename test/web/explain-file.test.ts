@@ -1,7 +1,7 @@
 // A hunt's card explains the counterexample from that file's own run.
 
 import { expect, test } from 'vitest';
-import { findRuleStep } from '../../src/view/rule-step.ts';
+import { findRuleStep } from '../../web/panes/protocol/rule-step.ts';
 import { explainFile } from '../../web/worker/jobs/explain-file.ts';
 import { scenarioText, sessionAt } from './moment.ts';
 

@@ -1,7 +1,6 @@
 /** One bug: what goes wrong, the steps of its run, the fix, the affected releases, and the evidence. */
 import type { ReactElement } from 'react';
 import { BUG_CATEGORY_TEXT } from '../../../src/text/bugs/releases.ts';
-import { findRuleStep } from '../../../src/view/rule-step.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
 import { StepBadge } from '../../browser/ui/StepBadge.tsx';
@@ -9,6 +8,7 @@ import { addressOf } from '../../store/route.ts';
 import { useStore } from '../../store/store.ts';
 import { BUG_PAGE_TEXT, BUGS_PAGE_TEXT } from '../../text/bugs.ts';
 import { BrokenRuleCard } from '../../panes/protocol/BrokenRuleCard.tsx';
+import { findRuleStep } from '../../panes/protocol/rule-step.ts';
 import { BrokenInvariant } from '../../panes/violation/BrokenInvariant.tsx';
 import { BugVersusFix } from '../../panes/violation/BugVersusFix.tsx';
 import { StepTitle } from '../../panes/violation/StepTitle.tsx';

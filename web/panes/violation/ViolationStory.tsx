@@ -1,7 +1,6 @@
 /** Story's account of the run's leading violation: the verdict, and the numbered steps that lead to it. */
 import { lazy, Suspense, type ReactElement } from 'react';
 import type { Explanation, ExplanationStep } from '../../../src/explain/steps/explanation.ts';
-import { findRuleStep } from '../../../src/view/rule-step.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { goTo } from '../../run/controller.ts';
 import { hasBugsEnabled } from '../../run/bug-toggle.ts';
@@ -14,6 +13,7 @@ import { useStore } from '../../store/store.ts';
 import { END_TEXT } from '../../text/story.ts';
 import { VIOLATION_TEXT } from '../../text/violation.ts';
 import { BrokenRuleCard } from '../protocol/BrokenRuleCard.tsx';
+import { findRuleStep } from '../protocol/rule-step.ts';
 import { compareWithFix } from './compare-with-fix.ts';
 import { BrokenInvariant } from './BrokenInvariant.tsx';
 import { BugVersusFix } from './BugVersusFix.tsx';

@@ -1,5 +1,5 @@
-/** Says which of a violation's steps shows the broken rule. It imports only types, because the page loads it. */
-import type { Explanation, ExplanationStep } from '../explain/steps/explanation.ts';
+/** Says which of a violation's steps shows the broken rule. */
+import type { Explanation, ExplanationStep } from '../../../src/explain/steps/explanation.ts';
 
 /** Returns the step that's closest to the breach; undefined if no rule was broken. */
 export function findRuleStep({ steps, brokenRule }: Explanation): ExplanationStep | undefined {
