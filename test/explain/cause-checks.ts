@@ -362,6 +362,11 @@ const ZNODE_CHECKS: Checks<typeof ZNODE_WORDINGS> = {
     hasNoEffect(facts, run) &&
     facts.discardedBy.every((each) => run.find('truncated', each).length > 0),
   refused: (facts, run) => endedWith(run, facts, facts.error) && hasNoEffect(facts, run),
+  'refused-unanswered': (facts, run) =>
+    !endedWith(run, facts, facts.error) &&
+    run
+      .find('broadcast')
+      .some(({ note }) => run.ownerOf(note.txn.session) === facts.client && JSON.stringify(note.txn).includes(facts.error)),
   'refused-multi': (facts, run) => endedWith(run, facts, facts.error) && hasNoEffect(facts, run),
   retried: ({ path, client }, run) =>
     changesAt(run, path).some(({ txn }) =>

@@ -73,6 +73,12 @@ export const ROWS_BY_KIND: readonly Row[] = [
     'the leader, s3, was cut off',
   ],
   [
+    'a lost reply to a refused write',
+    'clients: [a]',
+    'until: all serving, a: create /a 0, {lose-reply: {client: a}}, a: set -v 9 /a 1, wait: 1s, check: /a = 1 on all',
+    "had refused a's set -v 9 /a 1 with BADVERSION",
+  ],
+  [
     'a lost reply to a write',
     'clients: [a]',
     'until: all serving, a: create /a, {lose-reply: {client: a}}, {a: set /a x, expect: ok}',

@@ -8,6 +8,7 @@ import { isServerPacket } from '../../src/zookeeper/client/read-thread.ts';
 import { errorOf } from '../../src/zookeeper/client/sequence.ts';
 import { isClientPacket, type Operation } from '../../src/zookeeper/server/protocol.ts';
 import { isQuorumPacket } from '../../src/zookeeper/zab/packet.ts';
+import type { Txn } from '../../src/zookeeper/zab/txn.ts';
 
 export interface WireRequest {
   readonly node: number;
@@ -17,6 +18,8 @@ export interface WireRequest {
   readonly xid: number;
   /** Of its PROPOSAL. */
   zxid?: number;
+  /** The events in which a server proposed it or sent its reply. */
+  readonly handledIn: number[];
   /** The reply that its client read. */
   reply?: { readonly event: number; readonly error: string };
   /** The event that added the rule that lost the request or its reply. */
@@ -29,6 +32,7 @@ export function makePacketOracle(lines: ReadonlyMap<string, number>) {
   // A generated script has at most one rule for each client and direction.
   const rules = new Map<string, number>();
   const findOnLink = (link: number, xid: number) => requests.find((each) => each.link === link && each.xid === xid);
+  const findInSession = (txn: Txn) => requests.find(({ session, xid }) => session === txn.session && xid === txn.cxid);
 
   const onEvent = ({ world, clients }: Ensemble): void => {
     const { id, node, effect } = world.record;
@@ -37,6 +41,7 @@ export function makePacketOracle(lines: ReadonlyMap<string, number>) {
     const nameOf = (client: number): string => clients.find((each) => each.node === client)!.name;
     const isLost = notes.some((note) => note.type === 'packet-dropped' && note.why === 'reset');
     for (const note of notes) {
+      if (note.type === 'broadcast') findInSession(note.txn)?.handledIn.push(id);
       if (note.type !== 'acted' || note.action.type !== 'message-rule' || note.action.action !== 'reset') continue;
       const { packet, content } = note.action.match;
       rules.set(`${packet} ${content?.['client']}`, id);
@@ -53,14 +58,15 @@ export function makePacketOracle(lines: ReadonlyMap<string, number>) {
     if (isClientPacket(packet) && packet.type === 'OP' && packet.xid > 0) {
       const line = lines.get(`${nameOf(node)} ${keyOf(packet.operation)}`);
       const lostTo = isLost ? rules.get(`OP ${nameOf(node)}`) : undefined;
-      requests.push({ node, line, link, session: sessions.get(link), xid: packet.xid, lostTo });
+      requests.push({ node, line, link, session: sessions.get(link), xid: packet.xid, lostTo, handledIn: [] });
     }
-    if (isServerPacket(packet) && packet.type === 'REPLY' && isLost) {
+    if (isServerPacket(packet) && packet.type === 'REPLY') {
       const request = findOnLink(link, packet.xid);
-      if (request !== undefined) request.lostTo = rules.get(`REPLY ${nameOf(request.node)}`);
+      request?.handledIn.push(id);
+      if (request !== undefined && isLost) request.lostTo = rules.get(`REPLY ${nameOf(request.node)}`);
     }
     if (isQuorumPacket(packet) && packet.type === 'PROPOSAL') {
-      const request = requests.find(({ session, xid }) => session === packet.txn.session && xid === packet.txn.cxid);
+      const request = findInSession(packet.txn);
       if (request !== undefined) request.zxid = packet.zxid;
     }
   };

@@ -98,7 +98,8 @@ function isRightCall({ node, place, zxids: [zxid], title, text, event }: Explana
 
   count('steps with a reply');
   // A write that succeeded must name its transaction.
-  return own.some((each) => each.reply?.event === event && endsSo(each) && (error !== 'OK' || each.zxid === undefined));
+  const isToldThen = (each: WireRequest): boolean => each.reply?.event === event || each.handledIn.includes(event);
+  return own.some((each) => isToldThen(each) && endsSo(each) && (error !== 'OK' || each.zxid === undefined));
 }
 
 /** A queued request isn't on the wire, so this counts the process's calls and replies instead. */

@@ -1,7 +1,7 @@
 // An explanation states what happened, where a likelier story would be false.
 
 import { expect, test } from 'vitest';
-import { explainViolation } from '../../src/explain/explain-violation.ts';
+import { explainViolation, explainWithReplays } from '../../src/explain/explain-violation.ts';
 import { earliestViolation, runToCompletion } from '../../src/explain/run-in-slices.ts';
 import { clientSteps } from '../../src/explain/steps/client-steps.ts';
 import { gatherEvidence } from '../../src/explain/steps/evidence.ts';
@@ -41,6 +41,76 @@ test("of two equal calls in flight, the second isn't a retry", () => {
 
   expect(story).toMatch(/CONNECTIONLOSS.*It commits as/);
   expect(story).not.toContain('retry');
+});
+
+test('a retry is told although another write was in flight before it', () => {
+  const source = `export async function app(zk) {
+    const create = () => zk.create('/n-', '', { sequential: true });
+    await Promise.allSettled([create(), zk.create('/m')]);
+    await zk.sleep(1000);
+    await create();
+  }`;
+  const script = [{ 'lose-reply': { client: 'app', op: 'create' } }, { wait: '4s' }];
+
+  expect(tell(scenarioWith(source, { script, eventually: ['/n-0000000000 missing on leader'] }))).toContain('a retry after CONNECTIONLOSS');
+});
+
+test('a write that the next leader commits is only said to be uncommitted so far', () => {
+  const script = [
+    'a: create /a 0',
+    'disk: { server: s3, fail: fsync }',
+    'disk: { server: s1, fail: append }',
+    '{ a: set /a 1, expect: ok }',
+  ];
+  const { steps } = explainScript('clients: [{ name: a, servers: s3 }]', script);
+
+  expect(steps.map(({ text }) => text)).toContainEqual(expect.stringMatching(/proposed but not committed by [\d.]+ s$/));
+});
+
+/** The first reply to a `set` is lost, and the program then stops short of its report. */
+function tellLostSet(body: string): string {
+  const source = `export async function app(zk) {\nawait zk.create('/n');\n${body}\n}`;
+  const script = [{ 'lose-reply': { client: 'app', op: 'set' } }, { wait: '3s' }];
+  return tell(scenarioWith(source, { script, eventually: ['app reports done true'] }));
+}
+
+test("a call isn't said to be the last if another is in flight behind it", () => {
+  const story = tellLostSet("await Promise.allSettled([zk.set('/n', '1'), zk.create('/m')]);\nzk.report({ done: false });");
+
+  expect(story.match(/.*no further call/g)).toEqual([expect.stringContaining('create /m')]);
+});
+
+test("the same call from another line isn't a repeat", () => {
+  const story = tellLostSet("await zk.set('/n', '1').catch(() => {});\nawait zk.sleep(1000);\nawait zk.set('/n', '1');");
+
+  expect(story).toContain('next call is set /n "1" at any version (app.ts:5)');
+});
+
+test('a read, a refused write, and a committed write in flight are told in their order', () => {
+  const source = `export async function app(zk) {
+    await zk.create('/n');
+    await Promise.allSettled([zk.get('/n'), zk.create('/p/c'), zk.set('/n', '1')]);
+    await zk.sleep(1000);
+    zk.assert((await zk.exists('/p/c')) !== null, '/n was set without /p/c');
+  }`;
+  const script = [{ 'lose-reply': { client: 'app', op: 'create', skip: 1 } }, { wait: '4s' }];
+
+  expect(tell(scenarioWith(source, { script }))).toMatch(/app: get \/n[^]*app: create \/p\/c[^]*app: set \/n/);
+});
+
+test('a replay that throws another error on the same line clears no fault', () => {
+  const source = "export async function app(zk) { await zk.create('/lock', '', { ephemeral: true }); }";
+  const held = [{ hold: { type: 'REPLY', client: 'app', op: 'create' } }, { until: '/lock exists on all' }];
+  const { run, result } = runText(scenarioWith(source, { script: [...held, { kill: 'app' }, { start: 'app' }, { wait: '4s' }] }));
+  const { steps } = runToCompletion(explainWithReplays(run.scenario, {}, earliestViolation(result)!));
+
+  expect(steps.map(({ title }) => title)).toContain('app is killed');
+});
+
+test("data that looks like a server's name still tells two results apart", () => {
+  const script = ['a: create /a s2', '{ lose-request: { client: a } }', 'a: set /a s1', 'wait: 1s', 'check: /a = x on leader'];
+
+  expect(explainScript('clients: [a]', script).remarks).toEqual([expect.stringContaining('fails differently')]);
 });
 
 test('a change of an ACL whose reply is lost is said to take effect', () => {

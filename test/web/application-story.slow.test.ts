@@ -215,3 +215,14 @@ test('a watch event has the line that set its kind of watch', () => {
 
   expect(linesOfActs(play(scenarioWith(source), 4))).toMatchObject({ watch: 3 });
 });
+
+test("a watch event doesn't have the line of a request that failed to set it", () => {
+  const source = `export async function app(zk) {
+    await zk.exists('/a', () => {});
+    await zk.get('/a', () => {}).catch(() => {});
+    await zk.sleep(1000);
+    await zk.create('/a');
+  }`;
+
+  expect(linesOfActs(play(scenarioWith(source), 4))).toMatchObject({ watch: 2 });
+});

@@ -241,8 +241,8 @@ test.for([
   expect(foldedRows(session)[0]).toBe(`alice set /flag green → CONNECTIONLOSS ${ending}`);
 });
 
-function fatesOf(clients: string, lines: string): string[] {
-  const text = `clients: ${clients}\nscript: [{ until: all serving }, { until: alice is connected }, ${lines}, { wait: 30s }]`;
+function fatesOf(clients: string, lines: string, wait = '30s'): string[] {
+  const text = `clients: ${clients}\nscript: [{ until: all serving }, { until: alice is connected }, ${lines}, { wait: ${wait} }]`;
   const session = openSession({ text, file: 'fates.yaml' });
   moveTo(session, { end: true });
   return activeBranch(session).eventLog.live.steps.flatMap(({ facts }) => (facts.kind === 'fate' ? facts.fate.is : []));
@@ -251,6 +251,30 @@ function fatesOf(clients: string, lines: string): string[] {
 test('a write to a leader that’s already deposed gets its ending', () => {
   const lines = '{ pause: s3 }, { wait: 13s }, { alice: create /a, async: true }, { wait: 100ms }, { resume: s3 }';
   expect(fatesOf('[{ name: alice, servers: s3, timeout: 40s }]', lines)).toEqual(['dropped']);
+});
+
+test("a lost write gets its ending while another client's request with the same xid is in flight", () => {
+  const held = '{ until: bob is connected }, { hold: { type: OP, client: bob, op: create } }, { bob: create /b, async: true }';
+  const lost = '{ lose-request: { client: alice } }, { alice: create /a }, { wait: 4s }';
+  const clients = '[{ name: alice, servers: s1 }, { name: bob, servers: s1, timeout: 40s }]';
+  expect(fatesOf(clients, `${held}, ${lost}`, '1s')).toEqual(['unproposed']);
+});
+
+test('a reply belongs to its request although the client has left that session', () => {
+  const asked = '{ until: alice is connected }, { hold: { type: REQUEST } }, { alice: create /old, async: true }, { wait: 100ms }';
+  const left = '{ cut-off: alice }, { kill: alice }, { start: alice }, { wait: 100ms }, { release: { type: REQUEST } }, { wait: 100ms }';
+  const session = openSession({ text: `clients: [{ name: alice, servers: s1 }]\nscript: [${asked}, ${left}]`, file: 'left.yaml' });
+  const { simulation, eventLog } = activeBranch(session);
+  const record = simulation.onEvent!;
+  const areFollowed: boolean[] = [];
+  simulation.onEvent = (ensemble) => {
+    record(ensemble);
+    const { id, effect } = ensemble.world.record;
+    if (effect?.type === 'send' && effect.packet.type === 'REPLY') areFollowed.push(eventLog.live.followed.sends.at(-1)?.event === id);
+  };
+  moveTo(session, { end: true });
+
+  expect(areFollowed).toEqual([true]);
 });
 
 test('each of many writes without a reply gets the right ending', () => {

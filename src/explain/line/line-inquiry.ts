@@ -65,15 +65,15 @@ function makeLinePlayer(run: Run, { place, checkedAt, isMeasured }: LineFindings
     if (measured.some((line) => observer.progress.get(line)?.status !== 'done')) return { verdict: 'unmeasured', found, isExtended };
 
     // A figure is quoted, so it may differ.
-    const finding = isMeasured ? '' : withoutChance(found);
+    const finding = isMeasured ? '' : withoutServerLabels(found);
     actualFinding ??= finding;
     return { verdict: finding === actualFinding ? 'fails' : 'fails-otherwise', found, isExtended };
   };
 }
 
-/** Leaves out what varies with the timing or the seed: which servers it was, and when. */
-function withoutChance(found: string): string {
-  const states = found.replaceAll(/\bs\d+(,? (and )?s\d+)*|\b[\d.]+ ?m?s\b/g, '').split('; ');
+/** Leaves out which server had which state, since that varies with the seed. Anything else may be data. */
+function withoutServerLabels(found: string): string {
+  const states = found.split('; ').map((state) => state.replace(/^s\d+: /, ''));
   return [...new Set(states)].sort(compareText).join();
 }
 

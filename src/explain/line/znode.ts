@@ -8,6 +8,7 @@ import { kindOfChange, type ChangeKind } from '../../ensemble/txn-view.ts';
 import { serverView } from '../../ensemble/views.ts';
 import { canRoundTrip } from '../../kernel/link-path.ts';
 import { operationText } from '../../text/narration/operations.ts';
+import { rejectionIn } from '../../view/live/request-steps.ts';
 import { isMissed } from '../../view/record/missed-write.ts';
 import { requestOf } from '../../view/record/requests.ts';
 import { errorOf } from '../../zookeeper/client/sequence.ts';
@@ -214,6 +215,13 @@ export function accountForAttempt(
   if (isOpen && own.some(({ isCommitted }) => isCommitted)) return null;
   const facts = { path, client: view.names.node(call.node), request: truncateText(operationText(operation)), event: (reply ?? call).event };
   const steps = [decisive(attemptStep(view, attempt))];
+  const { proposal } = requestOf(view.requests, call.note) ?? {};
+  const refusal = proposal !== undefined && proposal.event <= view.ensemble.world.events ? rejectionIn(proposal.note.txn) : null;
+  if (isOpen && refusal !== null) {
+    const request = truncateText(operationText(call.note.operation));
+    return { cause: causeOf('refused-unanswered', { ...facts, request, error: refusal }), steps };
+  }
+
   const context = [...connectionHistory(view, call.node, call.event), ...quorumHistory(view, [], call.event)];
   if (reply === undefined) return withSteps(accountForPending(view, call, facts), steps, context);
   if (error === 'CONNECTIONLOSS')

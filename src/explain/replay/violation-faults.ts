@@ -98,11 +98,14 @@ function isAlike(a: Violation, b: Violation): boolean {
   return a.property === b.property && a.kind === b.kind && ruleOf(a) === ruleOf(b);
 }
 
-/** An application has many rules: its conditions, and the lines of its program. */
+/** An application has many rules: its conditions, and the lines of its program. One line can also throw different errors. */
 function ruleOf(violation: Violation): string {
   if (violation.property !== 'I-APP' || violation.kind === 'stuck') return '';
   const { operands } = violation;
-  return 'condition' in operands ? operands.condition : `${operands.place?.file}:${operands.place?.line}`;
+  if ('condition' in operands) return operands.condition;
+
+  const nameAndCodes = violation.kind === 'exception' ? operands.message.match(/^\w+|\b[A-Z]{4,}\b/g) : null;
+  return `${operands.place?.file}:${operands.place?.line} ${nameAndCodes?.join()}`;
 }
 
 /** When the actual run had its violation, and at which line of the script. */

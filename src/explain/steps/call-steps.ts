@@ -11,7 +11,7 @@ import type { StepCandidate } from './candidate.ts';
 import { AT_ONCE_US, type Write } from './data-flow.ts';
 import type { ViolationEvidence } from './evidence.ts';
 import { latestNote, notesOfType } from './history.ts';
-import { callsAfter, pathsOf, writeOf, type ProgramCall } from './program-calls.ts';
+import { callsAfter, isOverlapped, pathsOf, writeOf, type ProgramCall } from './program-calls.ts';
 
 /** With the failure itself, that makes ten. */
 export const PROGRAM_STEPS_MAX = 9;
@@ -24,11 +24,10 @@ const TEXT_MAX = 160;
 const PRINTS_MAX = 3;
 const REPEATS_MIN = 3;
 
-/** A write is told when it takes effect, another request at its reply, and a call to a process when it's made. */
 export function programCallStep(evidence: ViolationEvidence, call: ProgramCall, weight: number): StepCandidate {
   const { node, place, sent, end } = call;
   const write = writeOf(call);
-  const { event, at } = write?.proposal ?? (call.kind === 'peer' ? sent : (end ?? sent));
+  const { event, at } = momentOf(evidence, call);
   const sentences = [
     ...(at - sent.at >= SLOW_US ? [`The call was made at ${shortTimeText(sent.at)}.`] : []),
     ...(call.kind === 'request' ? fateSentences(call.operation, call.error, write) : deliverySentences(evidence, call)),
@@ -39,6 +38,16 @@ export function programCallStep(evidence: ViolationEvidence, call: ProgramCall, 
   const paths = write?.changes.map(({ path }) => path) ?? (call.kind === 'request' ? pathsOf(call.operation) : []);
   const zxids = write === undefined ? [] : [write.zxid];
   return { kind: 'request', event, at, node, weight, title, sentences, clients: [node], place, paths, zxids, call: call.id };
+}
+
+/** A lone request that changed nothing is told at its reply. Any other is told when ZooKeeper handles it, since later calls overtake a reply. */
+function momentOf(evidence: ViolationEvidence, call: ProgramCall): ProgramCall['sent'] {
+  if (call.kind === 'peer') return call.sent;
+
+  const { proposal, lastSeen } = call.request;
+  const handled = proposal ?? (lastSeen?.isAnswered === true ? lastSeen : undefined);
+  const isLone = call.end !== null && !isOverlapped(evidence, call);
+  return call.write?.proposal ?? (isLone ? call.end : handled) ?? call.end ?? call.sent;
 }
 
 export function requestText(call: ProgramCall): string {

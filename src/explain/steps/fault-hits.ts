@@ -6,7 +6,17 @@ import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { isCleared } from './cleared-faults.ts';
 import { clientOfSession, type ViolationEvidence } from './evidence.ts';
 import { describeFaults, type FaultDescription } from './fault-steps.ts';
-import { callsAfter, callsUpTo, isAction, listProgramCalls, pathsOf, siteOf, writeOf, type ProgramCall } from './program-calls.ts';
+import {
+  callsAfter,
+  callsUpTo,
+  isAction,
+  isOverlapped,
+  listProgramCalls,
+  pathsOf,
+  siteOf,
+  writeOf,
+  type ProgramCall,
+} from './program-calls.ts';
 import { latestNote } from './history.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { AT_ONCE_US, isEphemeralCreation } from './data-flow.ts';
@@ -151,11 +161,12 @@ function skippedSentences(evidence: ViolationEvidence, call: ProgramCall): strin
 /** Adds how the process went on after an error, which shows whether it retried. */
 export function withNextCall(evidence: ViolationEvidence, call: ProgramCall, step: StepCandidate): StepCandidate {
   if (call.error === null || evidence.violation.at - (call.end ?? call.sent).at <= AT_ONCE_US) return step;
+  if (isOverlapped(evidence, call)) return step;
 
   const who = evidence.names.node(call.node);
   const [next] = callsAfter(evidence, call);
   if (next === undefined) return withSentences(step, `${who} makes no further call.`);
-  if (requestText(next) === requestText(call)) {
+  if (siteOf(next) === siteOf(call) && requestText(next) === requestText(call)) {
     const isPrompted = latestNote(evidence.history, 'call-received', call.node, next.sent.event)?.event === next.sent.event;
     return isPrompted ? step : withSentences(step, `${who} repeats the call.`);
   }

@@ -61,6 +61,13 @@ export function callsAfter(evidence: ViolationEvidence, { node, sent, end }: Pro
   );
 }
 
+/** Whether the process made another call while it was still waiting for this one. */
+export function isOverlapped(evidence: ViolationEvidence, call: ProgramCall): boolean {
+  const calls = listProgramCalls(evidence);
+  const next = calls.slice(calls.indexOf(call) + 1).find(({ node }) => node === call.node);
+  return next !== undefined && next.sent.event < (call.end?.event ?? Infinity);
+}
+
 export function writeOf(call: ProgramCall): Write | undefined {
   return call.kind === 'request' ? call.write : undefined;
 }

@@ -95,7 +95,8 @@ function findLoss(ensemble: Ensemble, call: FollowedCall | undefined, hasSuccess
 
 function isUnderWay({ world, servers }: Ensemble, call: FollowedCall): boolean {
   const isInFlight = packetsInFlight(world).some(
-    ({ to, packet }) => (to === call.server && 'xid' in packet && packet.xid === call.xid) || containsRequest(packet, call, DEPTH_MAX),
+    ({ link, to, packet }) =>
+      (link === call.link && to === call.server && 'xid' in packet && packet.xid === call.xid) || containsRequest(packet, call, DEPTH_MAX),
   );
   const threads = servers.flatMap(({ node }) => [...peek(world.parts, nodeOf(world, node).part).threads.values()]);
   return (

@@ -4,7 +4,7 @@
  */
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
-import type { Item } from '../../base/step.ts';
+import type { Item, LinkId } from '../../base/step.ts';
 import { counterOf, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { findServer, serverAt, serverView } from '../../ensemble/views.ts';
@@ -29,6 +29,8 @@ export interface FollowedCall {
   readonly sequence: StepSequence;
   readonly session: string;
   readonly xid: number;
+  /** A packet doesn't name its session, and each session uses the same xids. */
+  readonly link: LinkId;
   readonly server: number;
   readonly isSync: boolean;
 }
@@ -54,7 +56,7 @@ export interface AckRecord {
 
 export interface FollowedHistory {
   readonly calls: FollowedCall[];
-  /** The same, by session and xid, and by sequence. */
+  /** The same, by session and xid, by link and xid, and by sequence. */
   readonly callIndex: Map<string | StepSequence, FollowedCall>;
   readonly writes: FollowedWrite[];
   readonly acks: AckRecord[];
@@ -93,6 +95,7 @@ export function followedHistoryUpTo({ calls, writes, acks, sends, leaders }: Fol
 function addCall({ calls, callIndex }: FollowedHistory, call: FollowedCall): void {
   calls.push(call);
   callIndex.set(`${call.session} ${call.xid}`, call).set(call.sequence, call);
+  callIndex.set(`link ${call.link} ${call.xid}`, call);
 }
 
 /** Whether the message belongs to the steps. Those of an election and a synchronization always do, apart from a connection's handshake. */
@@ -116,7 +119,7 @@ export function recordFollowed(history: StepHistory, ensemble: Ensemble): Follow
   const { packet, link } = record.effect;
   // A thread may still write to a connection that's gone.
   const to = linkOf(ensemble.world, link)?.ends.find(({ node }) => node !== record.node)?.node ?? -1;
-  const owner = findOwner(history, ensemble, packet, to);
+  const owner = findOwner(history, ensemble, packet, link, to);
   const isPrograms = identifyMessage(packet) !== null && hasPrograms(ensemble);
   if (owner !== undefined || isPrograms || isJoining(history, ensemble, packet, to)) history.followed.sends.push({ event: record.id });
   if (owner === undefined) return null;
@@ -133,8 +136,8 @@ function findRecent<T>(list: readonly T[], isWanted: (entry: T) => boolean): T |
   return undefined;
 }
 
-const findCall = ({ callIndex }: FollowedHistory, session: string | undefined, xid: number): FollowedCall | undefined =>
-  callIndex.size === 0 ? undefined : callIndex.get(`${session} ${xid}`);
+const findCall = ({ callIndex }: FollowedHistory, sessionOrLink: string, xid: number): FollowedCall | undefined =>
+  callIndex.size === 0 ? undefined : callIndex.get(`${sessionOrLink} ${xid}`);
 
 const findWrite = ({ writes }: FollowedHistory, zxid: Zxid | undefined): FollowedWrite | undefined =>
   findRecent(writes, ({ txn }) => txn.zxid === zxid);
@@ -166,13 +169,18 @@ function findExpiry({ steps }: StepHistory, txn: Txn): StepSequence | undefined 
 }
 
 /** Finds the call, the write, or the watch that a packet is about. A client's packet starts a call. */
-function findOwner(history: StepHistory, ensemble: Ensemble, packet: Item, to: number): { readonly sequence: StepSequence } | undefined {
+function findOwner(
+  history: StepHistory,
+  ensemble: Ensemble,
+  packet: Item,
+  link: LinkId,
+  to: number,
+): { readonly sequence: StepSequence } | undefined {
   const { followed, steps, openRequests } = history;
-  if (isClientPacket(packet)) return packet.type === 'OP' ? recordCall(history, ensemble, packet.xid, to) : undefined;
+  if (isClientPacket(packet)) return packet.type === 'OP' ? recordCall(history, ensemble, packet.xid, link, to) : undefined;
   if (isServerPacket(packet)) {
     if (packet.type === 'EVENT') return findWatchSetter(steps, to, packet);
-    const client = ensemble.clients.find(({ node }) => node === to)?.client;
-    return packet.type === 'REPLY' ? findCall(followed, client && peek(ensemble.world.parts, client).session, packet.xid) : undefined;
+    return packet.type === 'REPLY' ? findCall(followed, `link ${link}`, packet.xid) : undefined;
   }
   if (!isQuorumPacket(packet)) return undefined;
   if (packet.type === 'REQUEST') return findCall(followed, packet.request.session, packet.request.cxid);
@@ -187,6 +195,7 @@ function recordCall(
   { followed, openRequests }: StepHistory,
   { world, clients }: Ensemble,
   xid: number,
+  link: LinkId,
   server: number,
 ): FollowedCall | undefined {
   const { id: event, node } = world.record;
@@ -196,7 +205,7 @@ function recordCall(
   const sent = pending.items.findLast((each) => each?.xid === xid);
   const sequence = [...openRequests.values()].find((step) => step.sequence.node === node && step.sequence.call === sent?.call)?.sequence;
   if (sent === undefined || sequence === undefined) return undefined;
-  const call = { event, sequence, session, xid, server, isSync: sent.operation.op === 'sync' };
+  const call = { event, sequence, session, xid, link, server, isSync: sent.operation.op === 'sync' };
   addCall(followed, call);
   return call;
 }

@@ -91,12 +91,14 @@ export const ZNODE_WORDINGS = {
   dropped: (f: Attempt & { discardedBy: readonly string[] }, { because }: Context) => {
     const fate =
       f.discardedBy.length === 0 ? joined(': ', because) : `. It had been proposed, but ${joinFirstFew(f.discardedBy)} later discarded it`;
-    return `${f.client}'s ${f.request} ended with CONNECTIONLOSS, and wasn't committed${fate}`;
+    return `${f.client}'s ${f.request} ended with CONNECTIONLOSS, and hadn't been committed${fate}`;
   },
   refused: (f: Attempt & { error: string; missingParent: string | null }, { because }: Context) => {
     const parent = f.missingParent === null ? null : `its parent ${f.missingParent} didn't exist`;
     return `${f.client}'s ${f.request} had failed with ${f.error}${joined(', because ', because ?? parent)}`;
   },
+  'refused-unanswered': (f: Attempt & { error: string }) =>
+    `ZooKeeper had refused ${f.client}'s ${f.request} with ${f.error}, but that reply hadn't reached ${f.client}`,
   'refused-multi': (f: Attempt & { error: string }) =>
     `${f.client}'s ${f.request} was part of a multi that failed with ${f.error}, so none of it was applied`,
   retried: (f: Change) =>

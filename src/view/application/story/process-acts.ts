@@ -6,7 +6,8 @@ import { nodeOf } from '../../../kernel/node-index.ts';
 import type { Item } from '../../../base/step.ts';
 import { mergeReport, reportedValue } from '../../../programs/state.ts';
 import type { EventThreadItem } from '../../../zookeeper/client/items.ts';
-import { isWrite } from '../../../zookeeper/server/protocol.ts';
+import { isWrite, type Operation } from '../../../zookeeper/server/protocol.ts';
+import { watchSetBy } from '../../live/watch-steps.ts';
 import type { EventLog } from '../../record/event-log.ts';
 import { append } from '../history.ts';
 import { isFrozen } from '../picture/stalls.ts';
@@ -32,23 +33,24 @@ export function recordProcess(story: StoryRecord, { world }: Ensemble): void {
   const read = reply?.result?.op === 'getData' ? { ...nameRequest(reply.operation), ...reply.result } : null;
   const after = read && { path: read.path, value: shortValue(read.data), mzxid: read.stat.mzxid };
   const answered = reply === null || isWrite(reply.operation) ? undefined : findRequest(story, node, reply.call);
-  const isReacting = answered !== undefined && (answered.isReaction || answered.asksForWatch);
+  const watched = reply && keyOfWatch(node, reply.operation);
+  const isReacting = answered !== undefined && (answered.isReaction || watched !== null);
+  if (reply !== null && watched !== null && watchSetBy(reply) !== null) {
+    append(story.watches, watched, { event, place: findRequest(story, node, reply.call)?.place ?? null });
+  }
 
   const wasFrozen = story.milestones.get(node)?.findLast(({ kind }) => kind !== 'disconnect')?.kind === 'freeze';
   if (wasFrozen !== isFrozen(world, node)) append(story.milestones, node, { event, kind: wasFrozen ? 'unfreeze' : 'freeze' });
   if (notes.some(isStimulus)) story.stimuli.push({ event });
 
-  for (const [i, note] of notes.entries()) {
+  for (const note of notes) {
     if (note.type === 'program-logged') {
       story.prints.push({ event, at, client: nodeOf(world, node).name, text: truncateText(note.text, PRINT_LENGTH_MAX) });
     } else if (note.type === 'program-started' || isConnectionLoss(note)) {
       append(story.milestones, node, { event, kind: note.type === 'program-started' ? 'start' : 'disconnect' });
     } else if (note.type === 'program-requested' || note.type === 'call-sent') {
       const isReaction = isReacting || input?.type === 'watched' || isFirstSinceLoss(story, node);
-      const watched = keyOfWatch(node, notes[i + 1]);
-      const request = { event, call: note.call, place: note.place, isReaction, after, asksForWatch: watched !== null };
-      append(story.requests, node, request);
-      if (watched !== null) append(story.watches, watched, request);
+      append(story.requests, node, { event, call: note.call, place: note.place, isReaction, after });
     } else if (note.type === 'client-sent') {
       const request = findRequest(story, node, note.call);
       if (request !== undefined) append(story.sent, note.session, { event, xid: note.xid, request });
@@ -92,10 +94,7 @@ function isFirstSinceLoss({ milestones, requests }: StoryRecord, node: number): 
 }
 
 /** Returns the key in `watches` of the watch that a request asks for; null for none. */
-function keyOfWatch(node: number, note: EventNote | undefined): string | null {
-  if (note?.type !== 'client-invoked') return null;
-
-  const { operation } = note;
+function keyOfWatch(node: number, operation: Operation): string | null {
   if (operation.op === 'addWatch') return `${node} persistent ${operation.path}`;
   if (!('watch' in operation) || !operation.watch) return null;
   return `${node} ${operation.op === 'getData' || operation.op === 'exists' ? 'data' : 'child'} ${operation.path}`;

@@ -12,7 +12,6 @@ export interface ProgramRequest {
   readonly isReaction: boolean;
   /** The `get` on whose answer the program made it. */
   readonly after: { readonly path: string; readonly value: string; readonly mzxid: Zxid } | null;
-  readonly asksForWatch: boolean;
 }
 
 export interface Print {
@@ -25,8 +24,8 @@ export interface Print {
 export interface StoryRecord {
   /** By process. */
   readonly requests: Map<number, ProgramRequest[]>;
-  /** Those that ask for a watch, by process, kind of watch, and path. */
-  readonly watches: Map<string, ProgramRequest[]>;
+  /** The replies that set a watch, by process, kind of watch, and path. */
+  readonly watches: Map<string, Pick<ProgramRequest, 'event' | 'place'>[]>;
   /** The programs' requests that have left, by session. Their xids only rise. */
   readonly sent: Map<string, { readonly event: number; readonly xid: number; readonly request: ProgramRequest }[]>;
   /** The events in which a program started, or the script or the user sent a request. What follows them is no routine. */
