@@ -29,6 +29,7 @@ const REWORDED: Readonly<Record<string, string>> = {
   'log-behind-partial-record': 'keeps using a log file that ends in a partial record',
   'lossy-channel': 'loses a packet on a connection that stays open',
   'newer-epoch-ignored': 'keeps leading although a follower has accepted a newer epoch',
+  'unsaved-config': 'switches configuration without requiring its file to be saved',
   'numbered-by-children': 'takes the number of children as the next sequence number',
   'pr-1848': 'saves its epoch before its log',
   'pr-1930': "joins the epoch before it has logged the leader's history",

@@ -12,6 +12,18 @@ import { SESSION_PROMISES } from '../properties/session-promises.ts';
 import { EXCEPTIONS } from '../properties/exceptions.ts';
 import { INVARIANT_NAMES } from '../../src/properties/names.ts';
 
+const FIX_PREMISES = `## What Zablab's fixes assume
+
+I-PREM reports a dangerous state before further faults have turned it into harm. It checks each of these facts only while every server has the fix that relies on it.
+
+* Until a quorum of the new voters has saved a configuration, every commit has a quorum of the old voters.
+* A pending configuration follows the one in force, and stays pending as long as the server's log has it.
+* A server has saved a configuration before it logs that reconfiguration, or any later write.
+* Whatever a leader would send from its log on disk is the committed history.
+* A truncation removes no write whose ack still counts, and leaves the last committed write on a quorum of disks.
+
+It isn't checked with real clients or imported data, or once a disk has lost data or the members were edited by hand.`;
+
 /** The page describes these once. */
 const COMMON_OPTIONS = ['--json print the result as JSON', '--quiet print only the answer'];
 
@@ -199,6 +211,7 @@ export function invariantsPage(): string {
       ]),
     )}`,
     "I-LEASE uses each process's own clock, and excuses a delay while a thread can't run. It doesn't time expiries that `expire` forced, that follow a close request or an edit of a server's settings, or that happen in a run with real clients. No invariant checks a session's password, or that a client eventually gives up by itself, which releases before 3.9.3 never do.\n",
+    FIX_PREMISES,
     `## What the invariants excuse\n\nZooKeeper allows these cases, so they aren't violations.\n\n${table(
       ['ID', 'Excused', 'Only if'],
       EXCEPTIONS.map(([id, excused, onlyIf]) => [id, excused, onlyIf]),

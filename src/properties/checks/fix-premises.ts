@@ -64,7 +64,7 @@ export const fixPremisesInvariant = defineInvariant({
   id: 'I-PREM',
   isOptional: true,
   isHunted: true,
-  statement: "the facts hold that Zablab's own fixes for reconfiguration, snapshots, and truncation rely on",
+  statement: "servers never reach a state that Zablab's own fixes assume to be impossible",
   exercisedBy: 'a leader is established',
   memory: { make: (): Memory => ({ oldVoters: null, isExcused: false }), copy: (memory) => ({ ...memory }), key: (memory) => memory },
   types: [

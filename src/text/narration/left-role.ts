@@ -3,6 +3,7 @@ import type { LeaveReason, ZabNote } from '../../zookeeper/zab/note.ts';
 
 const LEAVE_REASONS: Readonly<Record<LeaveReason, string>> = {
   'no-quorum': 'it has lost contact with a quorum',
+  'needs-observer': 'a reconfiguration needs the ack of an observer, which sends none',
   'no-old-quorum': 'a write needs a quorum of the former voters, and too few of them still follow',
   'epoch-timeout': 'it timed out waiting for a quorum to connect',
   'epoch-ack-timeout': 'it timed out waiting for a quorum to accept its epoch',

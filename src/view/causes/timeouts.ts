@@ -35,6 +35,7 @@ const AWAITED: Readonly<Record<LeaveReason, 'leader' | 'quorum' | null>> = {
   'newleader-timeout': 'quorum',
   'leader-silent': 'leader',
   'no-connection': 'leader',
+  'needs-observer': null,
   'no-old-quorum': null,
   'leader-lost': null,
   'epoch-older': null,

@@ -198,6 +198,7 @@ export type ZabReason =
 
 export type LeaveReason =
   | 'no-quorum'
+  | 'needs-observer' // for a pending configuration's quorum
   | 'no-old-quorum' // for a write that was proposed during a reconfiguration
   | 'epoch-timeout'
   | 'epoch-ack-timeout'

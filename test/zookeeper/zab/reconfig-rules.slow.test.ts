@@ -78,6 +78,11 @@ test('a leader steps down instead of committing a write without the old voters',
   expect(notes).toContainEqual(expect.objectContaining({ type: 'left-role', role: 'LEADING', why: 'no-old-quorum' }));
 });
 
+test("a leader says so if it steps down because a reconfiguration needs an observer's ack", () => {
+  const { notes } = play(readFileSync('test/zookeeper/zab/broken-premises/observer-counts-as-synced.yaml', 'utf8'));
+  expect(notes.find(({ type }) => type === 'left-role')).toMatchObject({ role: 'LEADING', why: 'needs-observer' });
+});
+
 const UNSAVED_CONFIG = `
 name: A server can't save a configuration
 ensemble: { reconfigEnabled: true, skipACL: true }
