@@ -95,13 +95,15 @@ suite('browser', findChromium(), (chromium) => {
     });
   });
 
-  test('a card follows its rows, and its headline stays readable beside the editor', EDITS, async () => {
+  test('a card follows its takeover, and its headline stays readable beside the editor', EDITS, async () => {
     const page = await openAt(900, 'basics/live-ensemble', LAPTOP);
     await button(page, 'Isolate the leader').click();
     await currentSentence(page).getByText('You isolated').waitFor();
     await runCommand(page, '25s');
     await region(page, 'Result').waitFor();
-    expect(await storyRows(page).innerText()).toMatch(/You isolated.*gives up on.*wins the election.*reconnects.*No write was possible/s);
+    expect(await storyRows(page).innerText()).toMatch(/You isolated.*gives up on.*wins the election.*No write was possible.*reconnects/s);
+    for (const part of ['.story-reasons', '.story-open .sequence-rows', '.result-actions'])
+      await expect.poll(() => isInView(page.locator(part))).toBe(true);
     expect(await page.locator('.story-end').count()).toBe(0);
 
     await button(page, 'Edit scenario').click();

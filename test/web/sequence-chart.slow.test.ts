@@ -125,11 +125,12 @@ test("Story keeps a takeover's chart open through its repairs and its clients' s
   }
 });
 
-test('only the phases before the current one can fold', () => {
+test('only finished phases can fold', () => {
   const session = playTo(killLeader(openLive()), 7);
   const gists = (kind: StepFacts['kind']): string[] => listFinishedPhases(atLast(session, kind).rows).map(({ gist }) => gist);
   expect(gists('vote')).toEqual([]);
   expect(gists('established')).toEqual(['s1 and s2 vote for s2', 's1 and s2 promised']);
+  expect(listFinishedPhases(chartAtCursor(playTo(session, 9), { step: lastStep(session, 'established') }).chart!.rows)).toHaveLength(3);
 });
 
 test('an ack on a connection that has closed is drawn as lost', () => {

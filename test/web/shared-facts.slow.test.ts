@@ -50,6 +50,18 @@ test.for([5, 5.2, 5.45, 5.7, 5.85, 8.5])("the card has the election's true lengt
   expect(headlineText(card, null)).toMatch(/No write was possible for [\d.]+ m?s\./);
 });
 
+test('an outage lasts from the first kill if the next leader is killed before any client is back', () => {
+  const session = playTo(openLive(5), 3.1, { kill: 'leader' });
+  playTo(playTo(session, 3.45, { kill: 'leader' }), 12);
+  const { downtime, parts } = cardOf(session);
+  expect(downtime?.from).toBe(3.1e6);
+  expect(parts.map(({ phase }) => phase)).toEqual(['election', 'reconnect']);
+  expect(frameAt(session, ALL).timeline!.stalls).toMatchObject([downtime]);
+
+  const { event } = logOf(session).live.steps.findLast(({ facts }) => facts.kind === 'established')!;
+  expect(chartAt(session, event).rows.map(({ detail }) => detail)).not.toContain('for 4 candidates');
+});
+
 test('an outage has one length on the card and the strip, and what the clients measured is in Metrics', () => {
   const session = playTo(playTo(openLive(), 5, { isolate: 'leader' }), 22);
   const card = cardOf(session);

@@ -4,6 +4,7 @@ import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
+import { findLastingTakeover, listEntries } from '../../src/view/live/story-entries.ts';
 import { listStoryRows } from '../../src/view/live/story-rows.ts';
 import { rowText } from '../../web/text/story.ts';
 import { frameAt } from '../../web/worker/frame.ts';
@@ -13,6 +14,7 @@ import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, cursorEvent, eventCount, type Session } from '../../web/worker/session.ts';
 import { currentTimingCaveat } from '../../web/worker/warnings.ts';
 import { everyNth, repeats } from '../support/sample.ts';
+import * as live from './live-run.ts';
 import { click, openAtFault, playTo } from './menu-faults.ts';
 import { NOTHING, scenarioText } from './moment.ts';
 import { verdictOf } from './verdict.ts';
@@ -70,6 +72,23 @@ test('playback stops at the end, and can go on from there', () => {
   expect([cursorEvent(session), eventCount(session)]).toEqual([end!.event, end!.event]);
   moveTo(session, { time: 60e6, stopsAtEnd: true });
   expect(session.time).toBe(60e6);
+});
+
+test.for([{ kill: 'leader' }, { isolate: 'leader' }])('after %o, the takeover stays between its reasons and its card', (fault) => {
+  const session = live.playTo(live.openLive(), 5, fault);
+  const listAt = (second: number) => {
+    const { progress, results } = frameAt(live.playTo(session, second), NOTHING).live;
+    const past = { ...progress, rows: listStoryRows(progress.rows), reached: 0 };
+    return listEntries({ ...past, open: findLastingTakeover(past), results, causes: [], upcoming: [], points: [], end: null });
+  };
+
+  const entries = listAt(32);
+  expect(entries.map(({ kind }) => kind).join(' ')).toContain('row reasons open result row');
+  const reasons = entries.flatMap((entry) => (entry.kind === 'reasons' ? entry.rows : []));
+  expect(reasons[0]?.quoted.facts.kind).toBe('trigger');
+
+  live.playTo(session, 33, { kill: 's1' });
+  expect(listAt(34).map(({ kind }) => kind)).not.toContain('open');
 });
 
 test('a fault in the last line, and a failed line, are part of the story', () => {

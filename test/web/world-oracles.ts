@@ -150,7 +150,7 @@ export function* compareOutages(session: Session, { live }: Frame): Generator<st
     const totalUs = parts.reduce((sum, { durationUs }) => sum + durationUs, 0);
     if (Math.abs(downtime.to - downtime.from - totalUs) > 10_000) yield "the card's phases don't add up to its headline";
 
-    const [winner] = winners;
+    const winner = winners.at(-1);
     if (winner === undefined) continue;
 
     // The election covers at least the winner's way from its victory, and at most the time since the first server reacted.

@@ -21,6 +21,7 @@ export const SPACE_TIME_TEXT = {
   save: 'Save as SVG',
   inside: "This event doesn't send or receive a message.",
   nothing: 'Nothing has happened yet.',
+  event: (count: string): string => `event ${count}`,
   epoch: (epoch: number): string => `epoch ${epoch}`,
 } as const;
 
@@ -66,7 +67,7 @@ export const SEQUENCE_TEXT = {
   none: 'No election or request has started yet.',
   before: 'Previous exchange',
   after: 'Next exchange',
-  saves: 'Saves',
+  saves: { acceptedEpoch: 'promise saved', history: 'history saved', currentEpoch: 'epoch saved' },
   logged: 'logged',
   applied: 'applied',
   picture: 'Messages, for a slide',

@@ -9,7 +9,7 @@ export type Downtime = Pick<Stall, 'from' | 'to'>;
 
 /**
  * Returns the time from the loss of the working quorum until the first client is back; null if the actions didn't cost that quorum, or if the
- * stall belongs to another outage. `winner` is the only leader that has been established since the first action.
+ * stall belongs to another outage. `winner` is the first leader that has been established since the first action.
  */
 export function findDowntime(
   eventLog: EventLog,

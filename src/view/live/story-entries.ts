@@ -17,13 +17,15 @@ export interface OpenExchange {
   readonly first: number;
   /** Null if the user has gone back to a message before its first step. */
   readonly step: Step | null;
-  /** Otherwise, Why? has opened it. */
+  /** Otherwise, it's a takeover that's over. */
   readonly isAtCursor: boolean;
 }
 
 export type Entry = { readonly key: string; readonly event: number } & (
   | { readonly kind: 'row'; readonly row: StoryRow; readonly reason: string }
   | { readonly kind: 'open'; readonly open: OpenExchange; readonly row: StoryRow | undefined }
+  /** What the open takeover's chart doesn't say: why it began, and what it did to the clients. */
+  | { readonly kind: 'reasons'; readonly rows: readonly StoryRow[] }
   | { readonly kind: 'cause'; readonly cause: ResultCause }
   | { readonly kind: 'failure'; readonly failure: FailedLine; readonly isFirst: boolean }
   | { readonly kind: 'print'; readonly print: Print }
@@ -51,6 +53,29 @@ export interface StoryContents {
   readonly reached: number;
 }
 
+/** More sentences than this would crowd out the chart. */
+const REASONS_MAX = 3;
+/** These move the story on, as does a fault or a repair. The others can be mere consequences of a takeover. */
+const NEW_TOPICS: readonly Step['sequence']['topic'][] = ['election', 'request', 'watch'];
+
+/** The latest takeover from a lost leader stays open until the story moves on. */
+export function findLastingTakeover({
+  rows,
+  failedLines,
+  reached,
+}: Pick<StoryContents, 'rows' | 'failedLines' | 'reached'>): OpenExchange | null {
+  const row = rows.findLast(({ last }) => last.facts.kind === 'established');
+  if (row === undefined || row.isSetup || !rows.some(({ first, last }) => last.facts.kind === 'fault' && first < row.last.event))
+    return null;
+
+  const news = [
+    reached,
+    ...failedLines.map(({ event }) => event),
+    ...rows.flatMap(({ first, last }) => (last.facts.kind === 'fault' || NEW_TOPICS.includes(last.sequence.topic) ? first : [])),
+  ];
+  return news.some((event) => event > row.last.event) ? null : { first: row.first, step: row.last, isAtCursor: false };
+}
+
 export function listEntries({ rows, open, failedLines, prints, results, causes, upcoming, points, end, reached }: StoryContents): Entry[] {
   const marks: Entry[] = [
     ...points.flatMap((event, index) => (event === null ? [] : ({ kind: 'point', key: `point ${index}`, event, index } as const))),
@@ -67,7 +92,7 @@ export function listEntries({ rows, open, failedLines, prints, results, causes, 
     ...failedLines.map(
       (failure, i) => ({ kind: 'failure', key: `failure ${i}`, event: failure.event, failure, isFirst: i === 0 }) as const,
     ),
-    ...results.map((result) => ({ kind: 'result', key: `result ${result.faults[0].event}`, event: result.event, result }) as const),
+    ...results.map((result) => resultEntry(result, causes.length === 0 ? open : null)),
     ...marks.filter(({ event }) => event <= reached),
   ];
   const future: Entry[] = [
@@ -79,7 +104,13 @@ export function listEntries({ rows, open, failedLines, prints, results, causes, 
   return [...inOrder(past), { kind: 'caption', key: 'caption', event: 0 }, ...inOrder(future)];
 }
 
-/** The open row stays where its exchange began. What happens during a takeover is listed once that's over. */
+/** A takeover that has stayed open has its card right below it. */
+function resultEntry(result: FaultResult, open: OpenExchange | null): Entry {
+  const isBeside = open?.isAtCursor === false && result.elected !== null && result.elected.event >= open.first;
+  return { kind: 'result', key: `result ${result.faults[0].event}`, event: isBeside ? open.first : result.event, result };
+}
+
+/** The open row stays where its exchange began. A takeover has its reasons above it, and what else happens is listed once it's over. */
 function rowEntries(rows: readonly StoryRow[], open: OpenExchange | null, causes: readonly ResultCause[]): Entry[] {
   const entryOf = (row: StoryRow): Entry => {
     const reason = causes.flatMap((cause) => (isToldBy(row, cause) ? reasonOf(row, cause) : [])).join(' ');
@@ -88,9 +119,26 @@ function rowEntries(rows: readonly StoryRow[], open: OpenExchange | null, causes
   if (open === null) return rows.map(entryOf);
 
   const own = rows.findLast(({ first }) => first === open.first);
-  const isInTakeover = open.isAtCursor && own?.last.sequence.topic === 'election';
-  const others = rows.filter((row) => (isInTakeover ? row.first < open.first : row !== own));
-  return [...others.map(entryOf), { kind: 'open', key: `open ${open.first}`, event: open.first, open, row: own }];
+  const opened: Entry = { kind: 'open', key: `open ${open.first}`, event: open.first, open, row: own };
+  const others = rows.filter((row) => row !== own);
+  if (own?.last.sequence.topic !== 'election' || (!open.isAtCursor && causes.length > 0)) return [...others.map(entryOf), opened];
+
+  const reasons = listReasons(others, own);
+  const listed = others.filter((row) => !reasons.includes(row) && (!open.isAtCursor || row.first < open.first));
+  return [...listed.map(entryOf), { kind: 'reasons', key: `reasons ${open.first}`, event: open.first, rows: reasons }, opened];
+}
+
+/** Clients may lose their connections before any server notices, so the rows that lead right up to a takeover count too. */
+function listReasons(rows: readonly StoryRow[], { first, last }: StoryRow): StoryRow[] {
+  const end = last.facts.kind === 'established' ? last.event : Infinity;
+  const before = rows.filter((row) => row.first < first && row.event < first);
+  const leadUp = before.slice(before.findLastIndex(({ quoted }) => quoted.sequence.topic !== 'connection') + 1).slice(1 - REASONS_MAX);
+  const during = rows.filter((row) => row.first >= first && row.event < end && isReason(row));
+  return [...leadUp, ...during].slice(0, REASONS_MAX);
+}
+
+function isReason({ quoted: { facts, sequence } }: StoryRow): boolean {
+  return facts.kind === 'trigger' || sequence.topic === 'connection';
 }
 
 function hasPrint({ last: { event, facts } }: StoryRow, print: Print): boolean {

@@ -12,8 +12,9 @@ export interface FinishedPhase {
 /** Oldest first, which is the order in which they fold. */
 export function listFinishedPhases(rows: readonly ChartRow[]): FinishedPhase[] {
   const headings = rows.flatMap(({ kind, tense }, i) => (kind === 'phase' && tense !== 'future' ? i : []));
+  const end = rows.every(({ tense }) => tense === 'past') ? rows.length : undefined;
   return headings.flatMap((from, i) => {
-    const to = headings[i + 1] ?? from;
+    const to = headings[i + 1] ?? end ?? from;
     const own = rows.slice(from + 1, to);
     const outcome = own.findLast(({ kind }) => kind === 'quorum');
     return own.length === 0 ? [] : { from, to, gist: outcome?.detail ?? '' };

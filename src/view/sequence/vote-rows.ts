@@ -95,6 +95,8 @@ function summarize(ballots: readonly Ballot[], exchange: Exchange, { names }: Ch
   }
 
   if (ballots.every(({ isRepeat }) => isRepeat)) return VOTE_TEXT.repeated;
-  const candidates = distinct(ballots.map(({ vote }) => vote.leader)).filter((sid) => sid >= 0);
+  // A server that isn't looking only names its leader, which may be gone.
+  const cast = ballots.filter(({ vote }) => vote.state === 'LOOKING');
+  const candidates = distinct((cast.length > 0 ? cast : ballots).map(({ vote }) => vote.leader)).filter((sid) => sid >= 0);
   return VOTE_TEXT.candidates(candidates.sort((a, b) => a - b).map(names.server));
 }

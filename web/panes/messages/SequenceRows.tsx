@@ -11,13 +11,14 @@ import type { SequenceLayout } from './sequence-layout.ts';
 interface Props {
   readonly chart: SequenceChart;
   readonly layout: SequenceLayout;
+  readonly isBesideCard: boolean;
   readonly onGo: (event: number) => void;
   readonly onToggle: (key: string) => void;
 }
 
 const canFold = ({ fold }: ChartRow): boolean => fold === 'folded' || fold === 'unfolded';
 
-export function SequenceRows({ chart: { rows, lines, event }, layout, onGo, onToggle }: Props): ReactElement {
+export function SequenceRows({ chart: { rows, lines, event }, layout, isBesideCard, onGo, onToggle }: Props): ReactElement {
   const id = useId();
   const list = useRef<HTMLDivElement>(null);
   // Rows can share an event, so the cursor alone doesn't say which one the keyboard is on.
@@ -28,7 +29,7 @@ export function SequenceRows({ chart: { rows, lines, event }, layout, onGo, onTo
 
   // A click on a folded phase goes there, which unfolds it.
   const finished = listFinishedPhases(rows);
-  const content = [event, rows.length, finished.length, layout.width, useSize(list).width, innerHeight].join();
+  const content = [event, rows.length, finished.length, layout.width, useSize(list).width, innerHeight, isBesideCard].join();
   const folded = finished.slice(0, useFittingLevel(list, content, finished.length));
 
   // Another exchange needs scrolling too, even if its current row has the same index.

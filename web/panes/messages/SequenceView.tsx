@@ -2,6 +2,7 @@
 import { useRef, type ReactElement, type ReactNode } from 'react';
 import { parseZxid } from '../../../src/base/zxid.ts';
 import type { ChartLine } from '../../../src/view/sequence/lines.ts';
+import type { SequenceChart } from '../../../src/view/sequence/view-model.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
 import { useSize } from '../../browser/use-size.ts';
@@ -33,11 +34,13 @@ interface Props extends LiveChart {
   readonly inside?: 'story' | 'inspect' | undefined;
   /** The first event of the row in Story that it opens from. */
   readonly first?: number;
+  /** Whether a result card takes some of its room. */
+  readonly isBesideCard?: boolean;
   /** They go beside the title. */
   readonly children?: ReactNode;
 }
 
-export function SequenceView({ result, toggle, inside, first, children }: Props): ReactElement {
+export function SequenceView({ result, toggle, inside, first, isBesideCard = false, children }: Props): ReactElement {
   const { chart = null, seen = 0 } = result ?? {};
   const box = useRef<HTMLDivElement>(null);
   const { width } = useSize(box);
@@ -58,22 +61,22 @@ export function SequenceView({ result, toggle, inside, first, children }: Props)
         <>
           <div className="sequence-names">
             <LineNames lines={chart.lines} layout={layout} />
-            {chart.kind === 'takeover' || chart.kind === 'rejoin' ? <SaveKey /> : <BarKey />}
+            {chart.kind === 'takeover' || chart.kind === 'rejoin' ? <SaveKey rows={chart.rows} /> : <BarKey />}
           </div>
-          <SequenceRows chart={chart} layout={layout} onGo={go} onToggle={toggle} />
+          <SequenceRows chart={chart} layout={layout} isBesideCard={isBesideCard} onGo={go} onToggle={toggle} />
         </>
       )}
     </div>
   );
 }
 
-function SaveKey(): ReactElement {
+function SaveKey({ rows }: Pick<SequenceChart, 'rows'>): ReactElement {
+  const kinds = new Set(rows.flatMap(({ saves }) => saves.map(({ kind }) => kind)));
   return (
     <p className="sequence-key" aria-hidden="true">
-      {SEQUENCE_TEXT.saves}
-      {Object.entries(SAVE_LETTERS).map(([kind, letter]) => (
-        <span key={kind}>
-          <b>{letter}</b> {kind}
+      {[...kinds].map((kind) => (
+        <span key={kind} title={kind}>
+          <b>{SAVE_LETTERS[kind]}</b> {SEQUENCE_TEXT.saves[kind]}
         </span>
       ))}
     </p>

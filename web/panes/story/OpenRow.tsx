@@ -9,6 +9,7 @@ import { rowText, summarizeRequest } from '../../text/story.ts';
 import { SkipToResult } from '../election/SkipToResult.tsx';
 import { SequenceView } from '../messages/SequenceView.tsx';
 import { useChart } from '../messages/use-chart.ts';
+import { openResultOf } from '../result/open-result.ts';
 import type { OpenExchange } from '../../../src/view/live/story-entries.ts';
 import { Request, StopTraffic } from './Rows.tsx';
 
@@ -20,6 +21,7 @@ export function OpenRow({ open, row }: { readonly open: OpenExchange; readonly r
   const live = useChart({ step: open.step?.event ?? 0 });
   const { chart = null } = live.result ?? {};
   const sentence = useStore((state) => (open.isAtCursor || row === undefined ? currentCaption(state) : rowText(row, state.run)));
+  const hasCard = useStore((state) => openResultOf(state) !== null);
   const request = row === undefined ? null : summarizeRequest(row);
 
   return (
@@ -30,7 +32,7 @@ export function OpenRow({ open, row }: { readonly open: OpenExchange; readonly r
         aria-current={open.isAtCursor ? 'step' : undefined}
         onClick={() => row !== undefined && goToStep(row.last.event)}
       >
-        <time>{chart !== null && tenthsText(chart.at)}</time>{' '}
+        <time>{chart !== null && tenthsText((row ?? chart).at)}</time>{' '}
         <span className="story-heading">
           {row === undefined || request === null ? <b>{chart?.title}</b> : <Request row={row} request={request} isOpen />}
         </span>{' '}
@@ -38,7 +40,7 @@ export function OpenRow({ open, row }: { readonly open: OpenExchange; readonly r
           {sentence}
         </span>
       </button>
-      <SequenceView {...live} inside="story" first={open.first} />
+      <SequenceView {...live} inside="story" first={open.first} isBesideCard={hasCard} />
       {chart?.isUndecided === true && <SkipToResult />}
       {row !== undefined && <StopTraffic row={row} />}
     </li>

@@ -1,10 +1,10 @@
 /** The story's rows: the past with its results, the present, and what's still to come. It's one tab stop, and the arrow keys move within it. */
 import { lazy, Suspense, useMemo, useRef, useState, type KeyboardEvent, type ReactElement, type ReactNode } from 'react';
-import type { FaultResult } from '../../../src/view/live/fault-results.ts';
 import type { Step } from '../../../src/view/live/steps.ts';
-import { listStoryRows, type StoryRow } from '../../../src/view/live/story-rows.ts';
+import { listStoryRows } from '../../../src/view/live/story-rows.ts';
 import { goToStep } from '../../run/next-step.ts';
 import { OUTSIDE_FRAMES, useQuery } from '../../run/use-query.ts';
+import { isRunPlaying } from '../../store/playback.ts';
 import type { State } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
 import { isAtEnd, showsStoryRows, toldViolation } from '../../store/story.ts';
@@ -18,8 +18,8 @@ import { Caption } from '../timeline/Caption.tsx';
 import { chartedRow, chartedStep, lastNumberedEvent, openStep } from './contents.ts';
 import { DemonstrationOffer } from './Demonstrations.tsx';
 import { EndRow, GuideConclusion } from './EndRow.tsx';
-import { listEntries, type Entry, type OpenExchange, type StoryContents } from '../../../src/view/live/story-entries.ts';
-import { CauseRow, FailureRow, PastRow, PointRow, PrintRow, UpcomingRow } from './Rows.tsx';
+import { findLastingTakeover, listEntries, type Entry, type StoryContents } from '../../../src/view/live/story-entries.ts';
+import { CauseRow, FailureRow, PastRow, PointRow, PrintRow, ReasonsRow, UpcomingRow } from './Rows.tsx';
 import { usePresentInView } from './use-present-in-view.ts';
 import { ViolationSteps } from './violation-parts.ts';
 
@@ -37,18 +37,21 @@ export function StoryList({ children }: { readonly children: ReactNode }): React
   const isExplained = open !== null && idOf(open) === explained;
   const answer = useCauses(isExplained ? open : null);
   const contents = useContents();
-  const opened = contents.open ?? (isExplained ? findTakeover(contents.rows, open) : null);
+  const hasOwnStory = useStore((state) => state.run?.hasPrograms === true || lastNumberedEvent(state) > 0);
+  // With several faults, Why? first has to say on the card which of them were needed.
+  const mayLast = isExplained ? open.faultCount === 1 : !hasOwnStory;
+  const opened = contents.open ?? (mayLast ? findLastingTakeover(contents) : null);
   const entries = listEntries({ ...contents, open: opened, causes: answer?.causes ?? NO_CAUSES });
 
   const box = useRef<HTMLElement>(null);
   const content = useRef<HTMLDivElement>(null);
   const numbered = useStore(({ explanation, cursor }) => explanation?.steps.findLast(({ event }) => event <= cursor.event)?.number);
   const pastCount = entries.findIndex(({ kind }) => kind === 'caption');
-  usePresentInView(
-    box,
-    content,
-    opened === null ? [current?.event, pastCount, numbered, open && idOf(open)].join() : `${opened.first} ${opened.isAtCursor}`,
-  );
+  // Playback doesn't scroll a chart away for the steps that follow it, but Next does.
+  const isAtLaterStep = useStore((state) => !isRunPlaying(state) && chartedRow(state) === 0 && current?.event === state.cursor.event);
+  const isOnChart = opened !== null && !isAtLaterStep;
+  const moment = isOnChart ? [opened.first, isExplained] : [current?.event, pastCount, numbered];
+  usePresentInView(box, content, [...moment, open && idOf(open)].join(), isOnChart);
 
   const stop =
     entries.find(({ kind }) => kind === 'open') ??
@@ -86,12 +89,6 @@ export function StoryList({ children }: { readonly children: ReactNode }): React
       <ResultAnnouncement />
     </section>
   );
-}
-
-/** With several faults, Why? first has to say on the card which of them were needed. */
-function findTakeover(rows: readonly StoryRow[], { faults, faultCount, event }: FaultResult): OpenExchange | null {
-  const row = rows.findLast(({ first, last }) => last.facts.kind === 'established' && first > faults[0].event && last.event <= event);
-  return row === undefined || faultCount > 1 ? null : { first: row.first, step: row.last, isAtCursor: false };
 }
 
 /** A violation's numbered steps stand for everything up to their last one, which is also the end. */
@@ -136,6 +133,8 @@ function EntryView({ entry, current, isStop }: EntryProps): ReactElement {
     }
     case 'open':
       return <OpenRow open={entry.open} row={entry.row} />;
+    case 'reasons':
+      return <ReasonsRow rows={entry.rows} />;
     case 'cause':
       return <CauseRow cause={entry.cause} />;
     case 'failure':

@@ -6,12 +6,19 @@ import { useSize } from '../../browser/use-size.ts';
 const AHEAD_SHARE = 0.3;
 /** Room for two rows before the open one. */
 const BEHIND_PX = 52;
-/** Room for an ordinary takeover's chart, and for one row before it. */
+/** Room for an ordinary chart, and for a takeover's with its card. */
 const CHART_PX = 520;
-const BEFORE_CHART_PX = 26;
+const TAKEOVER_PX = 740;
+/** Room for a takeover's reasons, and for one row before them. */
+const BEFORE_CHART_PX = 88;
 
 /** Scrolls whenever `moment` changes. A mere change of size doesn't take a reader away from where they've scrolled. */
-export function usePresentInView(box: RefObject<HTMLElement | null>, content: RefObject<HTMLElement | null>, moment: string): void {
+export function usePresentInView(
+  box: RefObject<HTMLElement | null>,
+  content: RefObject<HTMLElement | null>,
+  moment: string,
+  isOnChart: boolean,
+): void {
   const room = useSize(box).height;
   const { height } = useSize(content);
   const last = useRef({ moment: '', top: 0 });
@@ -24,23 +31,33 @@ export function usePresentInView(box: RefObject<HTMLElement | null>, content: Re
     const hasReaderScrolled = Math.abs(list.scrollTop - expectedTop) > 1;
     if (height === 0 || (moment === last.current.moment && hasReaderScrolled)) return;
 
-    scrollToPresent(list);
+    const chart = isOnChart ? list.querySelector('.story-open') : null;
+    if (chart === null) scrollToPresent(list);
+    else scrollToChart(list, chart);
     last.current = { moment, top: list.scrollTop };
-  }, [box, moment, room, height]);
+  }, [box, moment, room, height, isOnChart]);
+}
+
+function topIn(box: HTMLElement, element: Element): number {
+  return element.getBoundingClientRect().top - box.getBoundingClientRect().top + box.scrollTop;
+}
+
+/** A chart gets its room at once, so that nothing moves while it grows. It leaves room only for whole rows above it, and for its card. */
+function scrollToChart(box: HTMLElement, chart: Element): void {
+  const top = topIn(box, chart);
+  const spare = Math.min(BEFORE_CHART_PX, box.clientHeight - parseFloat(getComputedStyle(chart).maxHeight));
+  const highest = [...box.querySelectorAll('.story-rows > li')].map((row) => topIn(box, row)).find((each) => each >= top - spare) ?? top;
+  const needed = Math.max(chart.clientHeight, chart.matches('.story-reasons + *') ? TAKEOVER_PX : CHART_PX);
+  const forChart = Math.min(highest, Math.max(box.scrollTop, top + needed - box.clientHeight));
+
+  const card = box.querySelector('.story-open + .story-result');
+  const forCard = card === null ? 0 : topIn(box, card) + Math.min(0, card.clientHeight - box.clientHeight);
+  box.scrollTop = Math.max(forChart, forCard);
 }
 
 /** Scrolls as little as it takes to show the present and a bit of the future. If that doesn't fit, the current sentence comes first. */
 function scrollToPresent(box: HTMLElement): void {
-  const origin = box.getBoundingClientRect().top - box.scrollTop;
-  const topOf = (element: Element): number => element.getBoundingClientRect().top - origin;
-  const chart = box.querySelector('.story-open');
-  if (chart !== null) {
-    // It gets its room at once, so that nothing moves while it grows.
-    const highest = topOf(chart) - BEFORE_CHART_PX;
-    box.scrollTop = Math.min(highest, Math.max(box.scrollTop, topOf(chart) + CHART_PX - box.clientHeight));
-    return;
-  }
-
+  const topOf = (element: Element): number => topIn(box, element);
   const parts = [...box.querySelectorAll('[data-present]')];
   const numbered = box.querySelector('.violation-steps [aria-current]');
   const focus =
