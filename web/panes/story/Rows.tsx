@@ -163,11 +163,7 @@ export const UpcomingRow = memo(({ step, isStop }: { readonly step: Step; readon
 
 export function ReasonsRow({ rows }: { readonly rows: readonly StoryRow[] }): ReactElement {
   const run = useStore((state) => state.run);
-  return (
-    <li className="story-reasons">
-      {rows[0] !== undefined && timeOf(rows[0])} {rows.map((row) => rowText(row, run)).join(' ')}
-    </li>
-  );
+  return <li className="story-reasons">{rows.map((row) => rowText(row, run)).join(' ')}</li>;
 }
 
 export function CauseRow({ cause }: { readonly cause: ResultCause }): ReactElement {

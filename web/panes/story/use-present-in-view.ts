@@ -17,7 +17,7 @@ export function usePresentInView(
   box: RefObject<HTMLElement | null>,
   content: RefObject<HTMLElement | null>,
   moment: string,
-  isOnChart: boolean,
+  isOnChart = false,
 ): void {
   const room = useSize(box).height;
   const { height } = useSize(content);
@@ -42,17 +42,18 @@ function topIn(box: HTMLElement, element: Element): number {
   return element.getBoundingClientRect().top - box.getBoundingClientRect().top + box.scrollTop;
 }
 
-/** A chart gets its room at once, so that nothing moves while it grows. It leaves room only for whole rows above it, and for its card. */
+/** A chart gets its room at once, so that nothing moves while it grows. Its card stays in view, and no row above it is cut. */
 function scrollToChart(box: HTMLElement, chart: Element): void {
   const top = topIn(box, chart);
   const spare = Math.min(BEFORE_CHART_PX, box.clientHeight - parseFloat(getComputedStyle(chart).maxHeight));
-  const highest = [...box.querySelectorAll('.story-rows > li')].map((row) => topIn(box, row)).find((each) => each >= top - spare) ?? top;
   const needed = Math.max(chart.clientHeight, chart.matches('.story-reasons + *') ? TAKEOVER_PX : CHART_PX);
-  const forChart = Math.min(highest, Math.max(box.scrollTop, top + needed - box.clientHeight));
+  const forChart = Math.min(top - spare, Math.max(box.scrollTop, top + needed - box.clientHeight));
 
   const card = box.querySelector('.story-open + .story-result');
   const forCard = card === null ? 0 : topIn(box, card) + Math.min(0, card.clientHeight - box.clientHeight);
-  box.scrollTop = Math.max(forChart, forCard);
+  const wanted = Math.max(forChart, forCard);
+  const edges = [0, ...[...box.querySelectorAll('.story-rows > li')].map((row) => topIn(box, row))];
+  box.scrollTop = edges.find((edge) => edge >= wanted - 1 && edge <= top) ?? wanted;
 }
 
 /** Scrolls as little as it takes to show the present and a bit of the future. If that doesn't fit, the current sentence comes first. */
