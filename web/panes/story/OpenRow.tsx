@@ -23,6 +23,8 @@ export function OpenRow({ open, row }: { readonly open: OpenExchange; readonly r
   const sentence = useStore((state) => (open.isAtCursor || row === undefined ? currentCaption(state) : rowText(row, state.run)));
   const hasCard = useStore((state) => openResultOf(state) !== null);
   const request = row === undefined ? null : summarizeRequest(row);
+  // A takeover's title may name the winner before the cursor has reached that moment.
+  const isTimed = chart !== null && (chart.kind !== 'takeover' || row?.quoted.facts.kind === 'winner');
 
   return (
     <li className="story-row story-open" data-present>
@@ -32,7 +34,7 @@ export function OpenRow({ open, row }: { readonly open: OpenExchange; readonly r
         aria-current={open.isAtCursor ? 'step' : undefined}
         onClick={() => row !== undefined && goToStep(row.last.event)}
       >
-        <time>{chart !== null && tenthsText((row ?? chart).at)}</time>{' '}
+        <time>{isTimed && tenthsText((row ?? chart).at)}</time>{' '}
         <span className="story-heading">
           {row === undefined || request === null ? <b>{chart?.title}</b> : <Request row={row} request={request} isOpen />}
         </span>{' '}
