@@ -40,7 +40,8 @@ export function StoryList({ children }: { readonly children: ReactNode }): React
   const hasOwnStory = useStore((state) => state.run?.hasPrograms === true || lastNumberedEvent(state) > 0);
   // With several faults, Why? first has to say on the card which of them were needed.
   const mayLast = isExplained ? open.faultCount === 1 : !hasOwnStory;
-  const opened = contents.open ?? (mayLast ? findLastingTakeover(contents) : null);
+  const isEarlierCardOpen = open !== null && idOf(open) !== idOf(contents.results.at(-1));
+  const opened = contents.open ?? (mayLast && !isEarlierCardOpen ? findLastingTakeover(contents) : null);
   const entries = listEntries({ ...contents, open: opened, causes: answer?.causes ?? NO_CAUSES });
 
   const box = useRef<HTMLElement>(null);
