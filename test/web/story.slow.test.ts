@@ -85,7 +85,9 @@ test.for([{ kill: 'leader' }, { isolate: 'leader' }])('after %o, the takeover st
   const entries = listAt(32);
   expect(entries.map(({ kind }) => kind).join(' ')).toContain('row reasons open result row');
   const reasons = entries.flatMap((entry) => (entry.kind === 'reasons' ? entry.rows : []));
-  expect(reasons[0]?.quoted.facts.kind).toBe('trigger');
+  const told = reasons.map((row) => rowText(row, null)).join(' ');
+  for (const reason of ['starts an election', 'Alice is disconnected because', 'Bob is disconnected because'])
+    expect(told).toContain(reason);
 
   live.playTo(session, 33, { kill: 's1' });
   expect(listAt(34).map(({ kind }) => kind)).not.toContain('open');
