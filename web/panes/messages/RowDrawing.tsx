@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react';
 import type { ChartArrow, ChartRow, LineState } from '../../../src/view/sequence/view-model.ts';
 import { SAVE_LETTERS } from '../../text/messages.ts';
-import type { SequenceLayout } from './sequence-layout.ts';
+import type { SequenceLayout } from '../../../src/view/sequence/layout.ts';
 
 interface Props {
   readonly row: ChartRow;

@@ -6,7 +6,7 @@ import { useFittingLevel } from '../../browser/use-fitting-level.ts';
 import { useSize } from '../../browser/use-size.ts';
 import { routeText, SEQUENCE_TEXT } from '../../text/messages.ts';
 import { RowDrawing } from './RowDrawing.tsx';
-import type { SequenceLayout } from './sequence-layout.ts';
+import type { SequenceLayout } from '../../../src/view/sequence/layout.ts';
 
 interface Props {
   readonly chart: SequenceChart;

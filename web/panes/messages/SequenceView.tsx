@@ -12,7 +12,7 @@ import { goWithin } from '../../run/show-exchange.ts';
 import { getState, useStore } from '../../store/store.ts';
 import { SAVE_LETTERS, SEQUENCE_TEXT } from '../../text/messages.ts';
 import type { ExchangeSpan } from '../../worker/sequence-chart.ts';
-import { layOutSequence, type SequenceLayout } from './sequence-layout.ts';
+import { layOutSequence, type SequenceLayout } from '../../../src/view/sequence/layout.ts';
 import { SequenceRows } from './SequenceRows.tsx';
 import { useChart, type LiveChart } from './use-chart.ts';
 import './sequence.css';

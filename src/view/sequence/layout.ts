@@ -1,5 +1,5 @@
 /** Spaces a sequence chart's lines, so that their names don't touch and the words keep most of the width. */
-import type { ChartLine } from '../../../src/view/sequence/lines.ts';
+import type { ChartLine } from './lines.ts';
 
 export interface SequenceLayout {
   /** The room of each line, in pixels. */
