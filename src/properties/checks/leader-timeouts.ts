@@ -113,15 +113,10 @@ function checkEvent(check: CheckState, ensemble: Ensemble, memory: Memory): Find
   const isTimed = kind === LEARNER_HANDLER || kind === LEARNER_HANDLER_SENDER || kind === QUORUM_PEER;
   if (!isTimed || hasSkewedClock(check.ghost, record.node)) return null;
 
-  switch (kind) {
-    case LEARNER_HANDLER:
-      return checkReader(check, ensemble, record.input, memory);
-    case LEARNER_HANDLER_SENDER:
-      recordSent(record, record.input, memory);
-      return null;
-    case QUORUM_PEER:
-      return checkAckTimeouts(check, ensemble, memory) ?? checkOwedAcks(check, ensemble, memory);
-  }
+  if (kind === QUORUM_PEER) return checkAckTimeouts(check, ensemble, memory) ?? checkOwedAcks(check, ensemble, memory);
+  if (kind === LEARNER_HANDLER) return checkReader(check, ensemble, record.input, memory);
+  recordSent(record, record.input, memory);
+  return null;
 }
 
 /** A read may time out after initLimit until the ack of NEWLEADER, and after syncLimit from then on (DISC-03, LIVE-09). */
