@@ -158,7 +158,7 @@ beats:
       The leader turns each request into a transaction that states the result, with no conditions left. Replaying transactions is safe,
       provided that it happens in the original order.
   - say: >
-      The leader has to look ahead.
+      Two requests are in flight at once.
       Alice will send "set -v 1 /bob 9" twice in a row. The second request will reach the leader before the first is committed, while its
       tree still says version 1.
     show: [alice, s3]

@@ -129,8 +129,8 @@ beats:
         why: A multi is all or nothing. So the receipt exists if, and only if, Erin has been counted.
     until: alice is idle
   - say: >
-      Now a retry is safe.
-      Alice sent the multi with the right version. It committed, but the reply got lost again. She has read the count, 6, and is about to
+      Another reply gets lost.
+      Alice sent the multi with the right version. It committed, but she only saw CONNECTIONLOSS. She has read the count, 6, and is about to
       retry: create /receipts/erin, and set 7 with the current version.
     show: alice
     panes: [znodes]
@@ -144,12 +144,12 @@ beats:
       - alice: get -s /guests
       - until: alice got 6 from get
     do: [{ alice: 'multi { create /receipts/erin; set -v 6 /guests 7 }' }, { wait: 10ms }]
-    ask: Will Erin be counted twice?
+    ask: What will the retry do?
     answers:
-      Yes, the version is right:
+      Count Erin a second time:
         when: /guests = 7 on leader
-        why: It is, but the receipt already exists. The create fails with NODEEXISTS, and that stops the whole multi.
-      No, the multi will fail:
+        why: The version is right, but the receipt already exists. The create fails with NODEEXISTS, and that stops the whole multi.
+      Fail, and change nothing:
         when: alice got NODEEXISTS && /guests = 6 on all
         why: NODEEXISTS tells Alice that her first attempt worked. An operation that's safe to repeat like this is called idempotent.
     until: alice is idle

@@ -87,12 +87,12 @@ beats:
       - until: /menu/soup = peanut on all
       - bob: stat -w /menu/ready
       - wait: 10ms
-    ask: Will Bob use the half-written menu?
+    ask: Can Bob tell that something's wrong?
     answers:
-      Yes, it's there:
+      No, he'll use the menu:
         when: bob got ok from stat
         why: The menu is half written, but /menu/ready is gone, so Bob knows not to use it. He sets a watch and waits.
-      No, he'll wait:
+      Yes, he'll wait:
         when: bob got NONODE
         why: Wherever Carol crashes, /menu/ready is missing until someone finishes the job. Bob sets a watch and waits.
     until: bob is idle
@@ -109,12 +109,12 @@ beats:
       - carol: create /menu/ready
       - until: bob got NodeCreated
       - bob: get /menu/allergens
-    ask: Can /menu/ready appear before the allergens?
+    ask: Is /menu/ready sure to appear last?
     answers:
-      Yes, requests can overtake each other:
+      No, requests can overtake each other:
         when: bob got none from get
         why: Not within one session. ZooKeeper runs a client's requests in the order it sent them, so Bob reads "nuts".
-      No, they run in the order she sent them:
+      Yes, they run in the order she sent them:
         when: bob got nuts from get
         why: ZooKeeper runs a client's requests in the order it sent them. Anyone who sees /menu/ready also sees the writes before it.
     until: bob got ok from get && carol is idle
@@ -188,12 +188,12 @@ beats:
     setup: [{ until: bob is idle && carol is idle }, { link: { from: s1, to: bob } }, { bob: get -w /menu/soup }, { until: bob got ok from get -w }]
     figure: clients
     do: [{ pause: bob }, { carol: set /menu/soup onion }]
-    ask: Will her write wait for Bob to drop his copy?
+    ask: When will her write finish?
     answers:
-      Yes, or his copy would be stale:
+      Once Bob has dropped his copy:
         when: carol never got ok from set
-        why: It is stale, until he resumes and gets the event. ZooKeeper accepts that, so that one slow client can't hold up a write.
-      No, it will finish without him:
+        why: It doesn't wait, so Bob's copy is stale until he resumes and gets the event. ZooKeeper accepts that, so that one slow client can't hold up a write.
+      Right away, without him:
         when: carol got ok from set
         why: The event is sent after the write, and nobody waits for it. Bob's copy is stale until he resumes.
     until: 100ms
@@ -202,7 +202,7 @@ beats:
       Google's lock service blocks a write until every cached copy is invalidated, or its lease runs out. Its caches are never stale, but a
       frozen client delays the writer.
   - say: >
-      Some watches don't need renewing.
+      There's a second kind of watch.
       Since ZooKeeper 3.6, addWatch sets a persistent watch, which can cover a whole subtree. Bob will put one on /menu, and Carol will
       publish the peanut soup again with her four writes.
     show: [bob, carol]

@@ -24,7 +24,7 @@ expect:
   - /book/read-0000000002 exists on all
 beats:
   - say: >
-      Readers can share a lock.
+      The guest book has a read-write lock.
       Carol is writing in the guest book, and holds write-0. Alice and Bob wait with read-1 and read-2. A writer waits for every lower
       znode, but a reader only watches the nearest writer ahead. Carol is about to finish.
     show: [alice, bob, carol]
@@ -74,7 +74,7 @@ beats:
       The last line of its read lock says "goto 3", which skips the getChildren in line 2. Its other locks say "goto 2", and so should
       yours.
   - say: >
-      Nobody eats until all three are seated.
+      Three friends are meeting for dinner.
       In a barrier, each client creates an ephemeral child of /dinner and counts the children. The one that completes the group creates a
       "ready" znode, which the others watch. Alice and Bob are about to sit down.
     show: [alice, bob]
@@ -139,12 +139,12 @@ beats:
       - alice: delete /orders/o-0000000000
       - until: /orders/o-0000000000 missing on leader
       - bob: delete /orders/o-0000000000
-    ask: Both will read "soup". Will both deletes succeed?
+    ask: Both will read "soup". Whose delete will succeed?
     answers:
-      Yes, the result is the same:
+      Both, since it's gone either way:
         when: bob got ok from delete
         why: Deleting a missing znode is an error. Alice's delete came first, so Bob gets NONODE and leaves the soup to her.
-      No, the second one will fail:
+      Only the first one to arrive:
         when: alice got ok from delete && bob got NONODE from delete
         why: Alice's delete came first, so the soup is hers. Bob gets NONODE, and moves on to the next order.
     until: 20ms

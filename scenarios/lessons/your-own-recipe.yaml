@@ -46,12 +46,12 @@ beats:
     show: alice
     panes: [znodes]
     do: { alice: create -e /here/alice/dave }
-    ask: Will that work?
+    ask: What will ZooKeeper do?
     answers:
-      Yes, its parent exists:
+      Create the znode:
         when: alice got ok from create
-        why: It does, but it's ephemeral, so it can't have children. A member's details, such as its address, go in its znode's value.
-      No, its parent is ephemeral:
+        why: Its parent exists, but it's ephemeral, so it can't have children. A member's details, such as its address, go in its znode's value.
+      Return an error:
         when: alice got NOCHILDRENFOREPHEMERALS
         why: An ephemeral znode can't have children, so it can always be deleted when its session ends. A member's details go in the value.
     until: 20ms
@@ -113,12 +113,12 @@ beats:
     show: [carol, bob]
     panes: [znodes]
     do: [{ bob: delete /host/n-0000000001 }, { until: carol got NodeDeleted }, { carol: ls /host }]
-    ask: Is Carol the host now?
+    ask: Who will be the host then?
     answers:
-      Yes, her watch fired:
+      Carol, whose watch fires:
         when: carol got n-0000000002 from ls
         why: The event only says that Bob is gone. Alice still has number 0, so Carol would be a second host.
-      No, it's not her turn:
+      Alice, just as before:
         when: /host/n-0000000000 exists on leader
         why: Alice still has number 0. Carol finds that out by listing the children again.
     until: carol got ok from ls && /host/n-0000000001 missing on all
@@ -195,7 +195,7 @@ beats:
         why: No server can reach her to say so. Her session expires and Bob takes over, while all she has seen is Disconnected.
       Bob takes over:
         when: alice is connecting
-        why: All she has seen is Disconnected, so there are now two hosts. The news that her session has expired can't reach her.
+        why: All she has seen is Disconnected, so there are now two hosts. No server can reach her. Since 3.9.3, her library reports Expired by itself, but only later.
     until: bob got NodeDeleted
     after: >
       Rule 4: stop at Disconnected.

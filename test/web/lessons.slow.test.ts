@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { NEWEST_RELEASE } from '../../src/mutations/releases.ts';
 import { resolveLinkedName } from '../../src/scenario/legacy-names.ts';
 import {
@@ -13,6 +14,7 @@ import {
 } from '../../src/scenario/lesson/beats.ts';
 import { findExperimentProblem } from '../../src/cli/run/step-experiment.ts';
 import { zablab } from '../support/command-line.ts';
+import { runText } from '../support/run-text.ts';
 import { SHIPPED, SHIPPED_EXPERIMENTS } from '../support/shipped-scenarios.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { checkLesson } from '../../src/simulation/lesson/check-lesson.ts';
@@ -21,12 +23,26 @@ import { fillLibrary, findScenario } from '../../web/run/scenarios.ts';
 import { performClick, openSession } from '../../web/worker/perform-action.ts';
 import { clicksOf } from '../../web/worker/branches.ts';
 import { activeBranch, cursorEvent } from '../../web/worker/session.ts';
-import { answersPath, formatAnswers, playStep } from './lesson-player.ts';
+import { moveTo } from '../../web/worker/seek.ts';
+import { answersPath, finishStep, formatAnswers, playStep } from './lesson-player.ts';
 import { everyNth, sampleOf } from '../support/sample.ts';
 
 const HEADING_MAX = 48;
 const WORDS_MAX = 40;
 const BEATS_MAX = 10;
+const RUN_ON_US = 15_000_000;
+/** The steps that ask what happens first, or at a given moment, so that their conditions describe the step's end. */
+const ABOUT_A_MOMENT: Record<string, number[]> = {
+  '02-one-two-done': [2, 4],
+  '05-two-crowns': [2, 3],
+  '06-a-fourth-for-free': [3],
+  '08-bob-in-the-rain': [2],
+  'half-a-menu': [6],
+  'your-own-recipe': [8],
+  'an-epoch-nobody-led': [1, 2, 3, 6],
+  'on-two-disks': [3],
+  'a-cafe-in-every-city': [4],
+};
 
 const all = SHIPPED.filter(([, text]) => /^beats:/m.test(text));
 const lessons = all.filter(([file]) => file.startsWith('scenarios/lessons/'));
@@ -145,6 +161,42 @@ test("an answer's position and length don't give it away", () => {
   expect(Math.max(...scores)).toBeLessThan(1.2 * chance);
 });
 
+test('always saying yes, or always saying no, is wrong at least twice in five times', () => {
+  const verdicts = lessons.flatMap(([file]) => readFileSync(answersPath(file), 'utf8').match(/(?<=^ {2})(?:Yes|No)\b/gm) ?? []);
+  const share = verdicts.filter((verdict) => verdict === 'No').length / verdicts.length;
+  expect(Math.abs(share - 0.5)).toBeLessThanOrEqual(0.1);
+});
+
+test.for(everyNth(lessons, 8))('%s has no answer that is only right because the run stops there', ([file, text]) => {
+  const session = openSession({ text, file });
+  const begun: number[] = [];
+  const changed = parseScenario(text, file).document.beats!.flatMap((beat) => {
+    const answer = playStep(session, beat, begun);
+    if (answer === null) return [];
+    const [event, time] = [cursorEvent(session), session.time];
+    moveTo(session, { time: time + RUN_ON_US });
+    const later = listLessonAnswers(beat)[finishStep(session, begun, 0).right]?.text;
+    moveTo(session, { event });
+    session.time = time;
+    return later === answer ? [] : [begun.length];
+  });
+  expect(changed).toEqual(ABOUT_A_MOMENT[basename(file, '.yaml')] ?? []);
+});
+
+test('the leader refuses a write that arrives after its session has expired, as the lesson on locks says', () => {
+  const { notes, result } = runText('clients: [{ name: bob, servers: s1 }]\nexpect: [/table = free on all]', [
+    'until: all serving',
+    'bob: create /table free',
+    'link: { from: s1, to: s3, latency: 1s }',
+    '{ bob: set /table Bob, async: true }',
+    'wait: 100ms',
+    'expire: bob',
+    'wait: 3s',
+  ]);
+  expect(notes.findLast(({ type }) => type === 'logged')).toMatchObject({ txn: { body: { type: 'error', error: 'SESSIONEXPIRED' } } });
+  expect(result).toMatchObject({ ok: true });
+});
+
 test("ZOOKEEPER-1549 revives the 9 from s3's snapshot, as the lesson on synchronization says", () => {
   const [file, text] = lessons.find(([name]) => name.includes('on-two-disks'))!;
   // Without "once", the verdict quotes what s3 has now.
@@ -168,6 +220,11 @@ test("a link from before lesson 9 slowed s3's clock opens the old text", () => {
   expect(names).toEqual(['earlier', 'earlier', 'lessons', 'lessons'].map((folder) => `${folder}/08-bob-in-the-rain`));
 });
 
+test('a link from before Bob tried his old session in lesson 14 opens the old text', () => {
+  const names = ['0.12.0', '0.13.0'].map((version) => resolveLinkedName('lessons/11-the-table-by-the-window', version));
+  expect(names).toEqual(['earlier', 'lessons'].map((folder) => `${folder}/11-the-table-by-the-window`));
+});
+
 describe('lessons of an earlier course', () => {
   const earlier = all.filter(([file]) => file.startsWith('scenarios/earlier/'));
 
@@ -180,7 +237,7 @@ describe('lessons of an earlier course', () => {
   });
 
   test('still open under their old names', async () => {
-    expect(earlier).toHaveLength(17);
+    expect(earlier).toHaveLength(18);
     fillLibrary(Object.fromEntries(SHIPPED));
     const title = findScenario('lessons/05-two-who-think-they-lead')?.title;
     expect(title).toContain('lead');

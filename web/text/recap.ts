@@ -215,7 +215,10 @@ export const RECAP_SECTIONS: readonly Section[] = [
         'Find out whether the write happened. Put a unique ID in the name of a sequential znode. Sync, and then list to look for it.',
       ],
       ['After Disconnected', 'Stop acting as the holder, until you reconnect with the same session.'],
-      ['After Expired', 'Your ephemeral znodes and watches are gone. Open a new session, and start over.'],
+      [
+        'After Expired',
+        'Your ephemeral znodes and watches are gone, and no write on that session can land. Open a new one, and start over.',
+      ],
       ['Before every write', 'You may have been paused. Check your znode in the same multi, or send a fencing token to the other system.'],
     ],
   },
