@@ -9,13 +9,15 @@ import { parsePositiveInteger } from '../mutation-testing/arguments.ts';
 import { cacheSeeds } from './baseline.ts';
 import { openBuild, openCheckout, type Build, type Checkout } from './builds.ts';
 import { readPlantedBugs, type PlantedBug } from './planted-bug.ts';
-import { describeTrial, huntPlantedBug, type TrialResult } from './trial.ts';
+import { describeTrial, huntPlantedBug, type TrialLimits, type TrialResult } from './trial.ts';
 
 const CACHE_DIRECTORY = 'node_modules/.cache/planted-bugs';
+const DEFAULT_CPU_SECONDS = 60;
 
 interface Options {
   readonly strategy?: string;
-  readonly cpuLimit: number;
+  readonly runs?: number;
+  readonly cpuLimit?: number;
   readonly jobs: number;
   readonly checkout?: string;
   readonly results: string;
@@ -33,6 +35,16 @@ function parseSeconds(text: string): number {
   const us = parseDuration(/^[\d.]+$/.test(text) ? `${text}s` : text);
   if (us === null || us <= 0) throw new InvalidArgumentError('It must be a duration such as 60s.');
   return us / 1e6;
+}
+
+function chooseLimits({ runs, cpuLimit }: Options): TrialLimits {
+  return { runsMax: runs ?? Infinity, cpuLimitSeconds: cpuLimit ?? (runs === undefined ? DEFAULT_CPU_SECONDS : Infinity) };
+}
+
+function describeLimits({ runsMax, cpuLimitSeconds }: TrialLimits): string {
+  const runs = runsMax < Infinity ? [`${runsMax} seeds`] : [];
+  const time = cpuLimitSeconds < Infinity ? [`${cpuLimitSeconds} CPU seconds`] : [];
+  return [...runs, ...time].join(' or ');
 }
 
 /** Builds each bug, and prints the line that `work` returns. An error ends only that bug's turn, and sets the exit code. */
@@ -64,6 +76,7 @@ async function huntBugs(measurement: Measurement): Promise<void> {
   const { bugs, unedited, options } = measurement;
   const strategy = await unedited.call('strategy');
   const baseline = cacheSeeds((seed) => unedited.call('runSeed', seed), join(CACHE_DIRECTORY, `${unedited.id}-${strategy}.jsonl`));
+  const limits = chooseLimits(options);
   const trials = new Map<string, TrialResult>();
   const save = (): void => {
     const results = bugs.map(({ id, set, title, area, origin }) => ({
@@ -76,14 +89,15 @@ async function huntBugs(measurement: Measurement): Promise<void> {
       ...trials.get(id),
     }));
     const version = options.checkout === undefined ? VERSION : null;
-    const json = { version, machine: currentMachine(), strategy, cpuLimitSeconds: options.cpuLimit, bugs: results };
+    // JSON has null for a limit that's Infinity.
+    const json = { version, machine: currentMachine(), strategy, ...limits, bugs: results };
     writeFileSync(options.results, `${JSON.stringify(json, null, 2)}\n`);
   };
   mkdirSync(dirname(options.results), { recursive: true });
   save();
-  console.log(`Hunting with the strategy ${strategy}, for up to ${options.cpuLimit} CPU seconds per bug`);
+  console.log(`Hunting with the strategy ${strategy}, for up to ${describeLimits(limits)} per bug`);
   await forEachBug(measurement, async ({ id }, edited) => {
-    const trial = await huntPlantedBug((seed) => edited.call('runSeed', seed), baseline, options.cpuLimit);
+    const trial = await huntPlantedBug((seed) => edited.call('runSeed', seed), baseline, limits);
     trials.set(id, trial);
     save();
     return describeTrial(trial);
@@ -121,7 +135,12 @@ const command = new Command('npm run hunt:planted --')
   .description('hunt for the bugs in test/planted, each in an edited build, and stop at its first violation')
   .argument('[bugs...]', 'the sets tuning and unseen, or the IDs of single bugs', ['tuning'])
   .option('--strategy <name>', "how to generate runs (default: the checkout's default)")
-  .option('--cpu-limit <time>', 'CPU seconds for each hunt, not counting its build', parseSeconds, 60)
+  .option('--runs <n>', 'number of seeds for each hunt, so that every machine finds the same bugs', parsePositiveInteger)
+  .option(
+    '--cpu-limit <time>',
+    `CPU seconds for each hunt, not counting its build (default: ${DEFAULT_CPU_SECONDS}, or none with --runs)`,
+    parseSeconds,
+  )
   .option('--jobs <n>', 'number of bugs to hunt at once', parsePositiveInteger, 1)
   .option('--checkout <dir>', 'measure the hunt of another checkout, without writing there')
   .option('--results <file>', 'where to save the results as JSON', 'test-results/planted-bugs.json')

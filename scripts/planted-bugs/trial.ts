@@ -27,13 +27,19 @@ export type TrialResult =
   | (Effort & Failure & { readonly outcome: 'found'; readonly seed: number })
   | (Effort & { readonly outcome: 'unnoticed' | 'unchanged'; readonly changedSeeds: readonly number[] });
 
-/** Runs seeds from 1 until one fails because of the bug, or the CPU time is spent. As in `zablab bench all-bugs`, the last run may overrun it. */
-export async function huntPlantedBug(edited: SeedRunner, unedited: SeedRunner, cpuLimitSeconds: number): Promise<TrialResult> {
+/** Either can be Infinity. */
+export interface TrialLimits {
+  readonly runsMax: number;
+  readonly cpuLimitSeconds: number;
+}
+
+/** Runs seeds from 1 until one fails because of the bug, or a limit is reached. As in `zablab bench all-bugs`, the last run may overrun the time. */
+export async function huntPlantedBug(edited: SeedRunner, unedited: SeedRunner, limits: TrialLimits): Promise<TrialResult> {
   const hashes = new Map<number, string>();
   const falseAlarms: number[] = [];
   let runs = 0;
   let cpuSeconds = 0;
-  while (cpuSeconds < cpuLimitSeconds) {
+  while (runs < limits.runsMax && cpuSeconds < limits.cpuLimitSeconds) {
     const seed = ++runs;
     const run = await edited(seed);
     cpuSeconds = run.cpuSeconds;

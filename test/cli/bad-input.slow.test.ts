@@ -138,6 +138,8 @@ releases fixed
 bench hunts
 bench simulator --markdown
 bench --cpu-limit 1s
+bench --runs 5
+bench all-bugs --runs 0
 serve --control 0 --port x
 serve --control 0 --preset newest
 serve --control 0 -Dzookeeper.sessionRequireClientSASLAuth=true

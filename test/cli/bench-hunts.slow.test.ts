@@ -1,15 +1,19 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { VERSION } from '../../src/base/version.ts';
 import { formatHuntSummary, formatHuntTable } from '../../src/cli/bench/hunt-table.ts';
 import { bugsToBenchmark, measureHunts, singleBugSettings } from '../../src/cli/bench/hunts.ts';
 import { readHuntResults } from '../../src/cli/operate/hunt-results.ts';
 import { findMutation } from '../../src/mutations/catalog.ts';
 import { makeSeedRunner } from '../../src/search/hunt/campaign.ts';
 import { zablab } from '../support/command-line.ts';
+import { newFolder } from '../support/folder.ts';
 import { longBecause } from '../support/long-test.ts';
 import { everyNth } from '../support/sample.ts';
 
-function measure(id: string, budgetMs: number) {
-  const steps = measureHunts(findMutation(id)!, { ranges: 1, budgetMs });
+function measure(id: string, budgetMs: number, runsMax = Infinity) {
+  const steps = measureHunts(findMutation(id)!, { ranges: 1, runsMax, budgetMs });
   for (let next = steps.next(); ; next = steps.next()) if (next.done === true) return next.value;
 }
 
@@ -26,6 +30,25 @@ test(
     expect(formatHuntSummary(results)).toContain('Missed: ZOOKEEPER-4306');
   },
 );
+
+test('a limit on runs ends a hunt at that seed', () => {
+  expect(measure('ZOOKEEPER-4306', Infinity, 2)).toMatchObject({ runsMax: 2, hunts: [{ property: null, runs: 2 }] });
+});
+
+test('`bench` resumes only the results that had the same limit on runs', async () => {
+  const stored = readHuntResults();
+  const file = join(newFolder(), 'bugs.json');
+  const bench = async (runs: string, ...hunts: object[]) => {
+    writeFileSync(file, JSON.stringify({ ...stored, version: VERSION, hunts }));
+    return JSON.parse((await zablab(['bench', 'all-bugs', '--runs', runs, '--results', file, '--json'])).out).hunts;
+  };
+  const [other, ...same] = bugsToBenchmark(true)
+    .toSorted((a, b) => Number(b.id === 'ZOOKEEPER-4306') - Number(a.id === 'ZOOKEEPER-4306'))
+    .map(({ id }) => ({ ...stored.hunts[0]!, mutation: id, runsMax: 1 }));
+  const results = await bench('1', { ...other, runsMax: 2 }, ...same);
+  expect(results).toEqual(expect.arrayContaining(same));
+  expect(results).toContainEqual(expect.objectContaining({ mutation: other!.mutation, runsMax: 1, deviations: null }));
+});
 
 test('each seed that `releases` names still finds its bug', longBecause('it runs one seed for each sampled bug'), () => {
   const found = readHuntResults().hunts.filter(({ hunts }) => hunts[0]!.property !== null);

@@ -43,16 +43,23 @@ function makeRunner({ fails = [], differs = [] }: { fails?: number[]; differs?: 
   });
 }
 
+const seconds = (cpuLimitSeconds: number) => ({ runsMax: Infinity, cpuLimitSeconds });
+
 describe('the hunt for a planted bug', () => {
   test('stops at the first seed that fails only with the bug', async () => {
-    const trial = await huntPlantedBug(makeRunner({ fails: [2, 4, 5] }), makeRunner({ fails: [2] }), 9);
+    const trial = await huntPlantedBug(makeRunner({ fails: [2, 4, 5] }), makeRunner({ fails: [2] }), seconds(9));
     expect(describeTrial(trial)).toBe('found   seed 4, I-LOSS lost, 4.0 CPU s; seeds that fail without the bug too: 2');
   });
 
   test('stops at the CPU limit, and says how many runs the bug changed', async () => {
-    const unnoticed = await huntPlantedBug(makeRunner({ fails: [6], differs: [2, 5] }), makeRunner(), 5);
+    const unnoticed = await huntPlantedBug(makeRunner({ fails: [6], differs: [2, 5] }), makeRunner(), seconds(5));
     expect(describeTrial(unnoticed)).toBe('missed  changed 2 of 5 runs unnoticed (first: seed 2), 5.0 CPU s');
-    expect(describeTrial(await huntPlantedBug(makeRunner(), makeRunner(), 3))).toBe('missed  changed none of 3 runs, 3.0 CPU s');
+    expect(describeTrial(await huntPlantedBug(makeRunner(), makeRunner(), seconds(3)))).toBe('missed  changed none of 3 runs, 3.0 CPU s');
+  });
+
+  test('stops after its last seed, however long the runs take', async () => {
+    const hunt = (runsMax: number) => huntPlantedBug(makeRunner({ fails: [100] }), makeRunner(), { runsMax, cpuLimitSeconds: Infinity });
+    expect([await hunt(99), await hunt(100)]).toMatchObject([{ outcome: 'unchanged', runs: 99 }, { outcome: 'found' }]);
   });
 
   test('runs each unedited seed once, even across commands', async () => {

@@ -8,7 +8,9 @@ const huntBench = z.strictObject({
   /** Invariants that the bug catalog lists for this mutation, the main one first. */
   properties: z.array(z.string()),
   difficulty: z.int(),
-  /** One entry per hunt; the seed ranges do not overlap. `property` is the violated property, or null when the time ran out. `ms` is CPU time. */
+  /** The limit on each hunt's runs; absent if there was none. */
+  runsMax: z.int().optional(),
+  /** One entry per hunt; the seed ranges do not overlap. `property` is the violated property, or null at a limit. `ms` is CPU time. */
   hunts: z.array(
     z.strictObject({
       property: z.string().nullable(),

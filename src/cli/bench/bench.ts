@@ -1,6 +1,7 @@
 /** `zablab bench`: measures this machine and prints each figure beside its target and the figures of other tools. */
 import { formatCount } from '../../base/english.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
+import { parseIntegerFlag } from '../io/integer-flag.ts';
 import { isDetailed, printResult, type CommandResult, type OutputFlags } from '../io/printer.ts';
 import { parseChoice } from '../io/run-options.ts';
 import { formatTable, type Terminal } from '../io/terminal.ts';
@@ -18,7 +19,7 @@ import { measureGatewayLoads, measureInProcessStartup, measureProcessStartup } f
 import { measureHistory } from './history.ts';
 import { formatHuntMarkdown, formatHuntSummary, formatHuntTable } from './hunt-table.ts';
 import { parseBudget } from '../hunt/options.ts';
-import { bugsToBenchmark, measureHunts, measureSecondsPerBug, type HuntBenchLimits } from './hunts.ts';
+import { bugsToBenchmark, measureHunts, measureSecondsPerBug, SEED_RANGE_SPACING, type HuntBenchLimits } from './hunts.ts';
 import { currentMachine, describeMachine } from './machine.ts';
 import { assertSameConditions, mergeBenchResults, readBenchResults, writeBenchResults } from './results-file.ts';
 import { measureLock, measureSeeds, measureWrites } from './library.ts';
@@ -33,6 +34,7 @@ export interface BenchFlags extends OutputFlags {
   readonly markdown?: boolean;
   readonly results?: string;
   readonly cpuLimit?: string;
+  readonly runs?: string;
 }
 
 /** Parts of the benchmark that can be measured separately. */
@@ -152,13 +154,14 @@ export async function benchCommand(named: string | undefined, flags: BenchFlags,
   return isComplete ? EXIT_CODE.ok : EXIT_CODE.interrupted;
 }
 
-function checkFlags(part: BenchPart | undefined, { markdown, cpuLimit }: BenchFlags): void {
+function checkFlags(part: BenchPart | undefined, { markdown, cpuLimit, runs }: BenchFlags): void {
   const refuse = (flag: string, parts: string): never => {
     const message = `only works with the ${parts} benchmark${part === undefined ? '' : `, not with ${part}`}.`;
     throw new InputError({ file: flag, line: 0, column: 0 }, message);
   };
   const isHunted = part === 'hunt' || part === 'all-bugs';
   if (markdown === true && !isHunted) refuse('--markdown', 'hunt or all-bugs');
+  if (runs !== undefined && !isHunted) refuse('--runs', 'hunt or all-bugs');
   if (cpuLimit !== undefined && !isHunted && part !== 'releases') refuse('--cpu-limit', 'hunt, all-bugs, or releases');
 }
 
@@ -206,11 +209,12 @@ function cpuLimitMs({ cpuLimit }: BenchFlags, usualMs: number): number {
 function huntMeasurement(part: 'hunt' | 'all-bugs', flags: BenchFlags, earlier: BenchJson | null): PerBugMeasurement<HuntBenchJson> {
   const usual = { ranges: part === 'hunt' ? 20 : 1, budgetMs: 180_000 };
   const { ranges, budgetMs } = flags.quick === true ? { ranges: 1, budgetMs: 500 } : usual;
-  const size: HuntBenchLimits = { ranges, budgetMs: cpuLimitMs(flags, budgetMs) };
+  const runsMax = flags.runs === undefined ? Infinity : parseIntegerFlag(flags.runs, '--runs', SEED_RANGE_SPACING);
+  const size: HuntBenchLimits = { ranges, runsMax, budgetMs: cpuLimitMs(flags, runsMax < Infinity ? Infinity : budgetMs) };
   return {
     mutations: bugsToBenchmark(part === 'all-bugs'),
     measure: (mutation) => measureHunts(mutation, size),
-    earlier: (earlier?.hunts ?? []).filter(({ hunts }) => hunts.length === size.ranges),
+    earlier: (earlier?.hunts ?? []).filter((bug) => bug.hunts.length === ranges && (bug.runsMax ?? Infinity) === runsMax),
   };
 }
 

@@ -79,7 +79,7 @@ function rowOf({ mutation, beside, difficulty, hunts, deviations }: HuntBenchJso
 
 function timeCell(ms: number | undefined): string {
   if (ms === undefined) return '';
-  return ms === Infinity ? 'timed out' : tenthsText(ms * 1000);
+  return ms === Infinity ? 'gave up' : tenthsText(ms * 1000);
 }
 
 function runsText(runs: number | undefined): string {
