@@ -61,7 +61,9 @@ test('the same seed gives the same run', () => {
 
 test('a failure is reported with its smallest failing run', () => {
   const programs = inProcess(edited(TYPESCRIPT, [['    persist({ vote: [term, who] });\n', '']]));
-  const programCheck = checkProgram({ used: programs, fresh: programs }, { ...LOG_LAB, steps: sampleOf(LOG_LAB.steps, 3) }, 2, 1);
+  const lab = { ...LOG_LAB, steps: sampleOf(LOG_LAB.steps, 3) };
+  // A script would find it too, but a random run has more to remove.
+  const programCheck = checkProgram({ used: programs, fresh: programs }, lab, 2, 1, { suspect: 2 });
   let next = programCheck.next();
   while (next.done !== true) next = programCheck.next();
   const marks = gradeLogSteps(next.value);

@@ -1,7 +1,13 @@
 // Every classic mistake loses the step that is named for it, and correct solutions lose nothing.
 
 import { expect, test } from 'vitest';
-import { generateRunPlan, PRACTICE_SEEDS, FIRST_SCRIPTED_SEED, seedsForStep } from '../../src/lab/replicated-log/plan.ts';
+import {
+  generateRunPlan,
+  PRACTICE_SEEDS,
+  FIRST_RESTART_SEED,
+  FIRST_SCRIPTED_SEED,
+  seedsForStep,
+} from '../../src/lab/replicated-log/plan.ts';
 import { executePlan } from '../../src/lab/replicated-log/run.ts';
 import type { RunOutcome } from '../../src/lab/replicated-log/state.ts';
 import { FIRST_SEARCH_SEED } from '../../src/lab/replicated-log/search/cases.ts';
@@ -10,6 +16,7 @@ import { edited, RAFT, WITHOUT_NO_OP } from './log/edits.ts';
 import { inProcess } from './log/in-process.ts';
 import { MISTAKES } from './log/mistakes.ts';
 import { storyText } from './log/story-text.ts';
+import { UNSAVED_CHANGES } from './log/unsaved-changes.ts';
 import { everyNth, sampleWhere } from '../support/sample.ts';
 
 const scriptedSeeds = (step: number): number[] =>
@@ -29,6 +36,11 @@ test.for(MISTAKES.map(({ step, name, source }) => [step, name, source] as const)
   expect(violation).toBeDefined();
   // An exception would mean that the variant is broken rather than wrong.
   expect(violation?.rule).not.toBe('I/O protocol');
+});
+
+test.for(UNSAVED_CHANGES.map((each) => [each.name, each] as const))('a restart reveals: %s', ([, { step, position, source }]) => {
+  const seed = scriptedSeeds(step).filter((each) => each >= FIRST_RESTART_SEED)[position]!;
+  expect(firstFailure(source, step, [seed])?.violation?.rule).toMatch(/ safety$|^linearizability$/);
 });
 
 test.for([

@@ -7,8 +7,9 @@ import { drawBelow, makeKey, streamOf } from '../../base/random.ts';
 import type { FaultSchedule } from '../lab.ts';
 import { uniqueWriteValue } from './clients.ts';
 import type { ScriptedRun } from './script-steps.ts';
+import { RESTART_RUNS } from './scripted-restarts.ts';
 import { SCRIPTED_RUNS } from './scripted-runs.ts';
-import { recordingSeeds, SEARCH_STEP, searchRunFor } from './search/cases.ts';
+import { FIRST_SEARCH_SEED, recordingSeeds, SEARCH_STEP, searchRunFor } from './search/cases.ts';
 import { LOG_LAB_STEPS } from './steps.ts';
 
 export interface PlannedOperation {
@@ -164,6 +165,11 @@ const HIGH_DUPLICATION_RATE = 300;
 /** Seeds from this one on select scripted runs, and smaller ones select random runs. Consecutive seeds cycle through the kinds of runs. */
 export const FIRST_SCRIPTED_SEED = 10_000_000_000_000;
 
+/** Seeds from this one up to the search's select the runs around a restart. The last two digits are the run's position in its step. */
+export const FIRST_RESTART_SEED = 15_000_000_000_000;
+const RESTART_POSITIONS = 100;
+const RESTART_ROUNDS = 1_000_000_000;
+
 /** Seeds from this one on select an instructor's schedules. */
 const FIRST_SCHEDULE_SEED = 30_000_000_000_000;
 
@@ -181,14 +187,24 @@ export function seedsForStep(step: number, first: number, seeds: number, schedul
     kinds === 0 ? [] : from(Math.ceil((start + first) / kinds) * kinds, kinds * times);
   return [
     ...cycle(FIRST_SCRIPTED_SEED, SCRIPTED_RUNS[step - 1]?.length ?? 0, rounds),
+    ...restartSeeds(step, first, rounds),
     ...cycle(FIRST_SCHEDULE_SEED, schedules.filter((each) => each.step === step).length, Math.ceil(rounds)),
     ...from(first, (seeds * (LOG_LAB_STEPS[step - 1]?.share ?? 0)) / 100),
     ...(step === SEARCH_STEP ? recordingSeeds(first, rounds) : []),
   ];
 }
 
+function restartSeeds(step: number, first: number, rounds: number): number[] {
+  const count = RESTART_RUNS[step]?.length ?? 0;
+  return Array.from({ length: Math.ceil(count * rounds) }, (_, i) => {
+    const round = (first + Math.floor(i / count)) % RESTART_ROUNDS;
+    return FIRST_RESTART_SEED + round * RESTART_POSITIONS + (i % count);
+  });
+}
+
 function scriptFor(step: number, seed: number, schedules: readonly FaultSchedule[]): ScriptedRun | undefined {
   if (seed < FIRST_SCRIPTED_SEED) return undefined;
+  if (seed >= FIRST_RESTART_SEED && seed < FIRST_SEARCH_SEED) return RESTART_RUNS[step]?.[seed % RESTART_POSITIONS];
   const own = seed < FIRST_SCHEDULE_SEED ? [] : schedules.filter((each) => each.step === step).map(({ script }) => script);
   const scripts = own.length > 0 ? own : (SCRIPTED_RUNS[step - 1] ?? []);
   return (step === SEARCH_STEP ? searchRunFor(seed) : null) ?? scripts[seed % scripts.length];

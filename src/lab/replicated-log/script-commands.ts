@@ -11,9 +11,11 @@ export const [A, B, C, D, E] = [0, 1, 2, 3, 4] as const;
 
 export type ScriptCommand =
   | { readonly do: 'cast' }
+  /** Swaps the roles of B and C if C has become the leader, because some protocols don't elect the server that times out first. */
+  | { readonly do: 'recast' }
   | { readonly do: 'wait'; readonly ms: number }
-  /** Waits until each of these servers has reached the fault point, or any server if `who` is empty. */
-  | { readonly do: 'until'; readonly moment: FaultPoint; readonly who: readonly ScriptRole[] }
+  /** Waits until each of these servers has reached the fault point, or any server if `who` is empty. It gives up after `limitMs`. */
+  | { readonly do: 'until'; readonly moment: FaultPoint; readonly who: readonly ScriptRole[]; readonly limitMs?: number }
   /** Waits until these clients have all their replies. */
   | { readonly do: 'finish'; readonly clients: readonly number[] }
   /** Checks that leadership is stable for a while. */
@@ -33,10 +35,18 @@ export type ScriptCommand =
     >);
 
 export const assignRoles: ScriptCommand = { do: 'cast' };
+export const callNewLeaderB: ScriptCommand = { do: 'recast' };
 export const expectStableLeader: ScriptCommand = { do: 'settle' };
 export const resendOldWrites: ScriptCommand = { do: 'resend' };
 export const wait = (ms: number): ScriptCommand => ({ do: 'wait', ms });
 export const waitUntil = (moment: FaultPoint, ...who: ScriptRole[]): ScriptCommand => ({ do: 'until', moment, who });
+/** Saves time where some protocols never reach the fault point. */
+export const waitAtMost = (limitMs: number, moment: FaultPoint, ...who: ScriptRole[]): ScriptCommand => ({
+  do: 'until',
+  moment,
+  who,
+  limitMs,
+});
 export const awaitReplies = (...clients: number[]): ScriptCommand => ({ do: 'finish', clients });
 export const partition = (...sides: (readonly ScriptRole[])[]): ScriptCommand => ({ do: 'split', sides });
 export const crash = (...who: ScriptRole[]): ScriptCommand => ({ do: 'crash', who });

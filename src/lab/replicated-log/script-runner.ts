@@ -1,6 +1,6 @@
 /** Executes the commands of a scripted run in order. The faults end when the script does. */
 import { replaceUnsentRequests, isClientIdle, resendWrites, sendRequestsTo } from './clients.ts';
-import type { ScriptCommand, ScriptRole } from './script-commands.ts';
+import { B, C, type ScriptCommand, type ScriptRole } from './script-commands.ts';
 import { endAllFaults, crashServer, replayMessages, setPartitions, startServer } from './faults.ts';
 import type { FaultPoint } from './plan.ts';
 import { makeRuleViolation } from './invariants.ts';
@@ -58,10 +58,13 @@ function executeCommand(run: LogRun, cue: ScriptCommand): void {
     case 'cast':
       script.roles = names.map((_, role) => (leader + role) % names.length);
       return;
+    case 'recast':
+      if (leader === serverOf(C)) script.roles = script.roles.with(B, leader).with(C, serverOf(B));
+      return;
     case 'wait':
       return pause(run, cue.ms);
     case 'until':
-      return awaitFaultPoint(run, cue.moment, cue.who.map(serverOf));
+      return awaitFaultPoint(run, cue.moment, cue.who.map(serverOf), cue.limitMs ?? WAIT_MAX);
     case 'finish': {
       const areIdle = (): boolean => clients.list.every((client, i) => !cue.clients.includes(i) || isClientIdle(client));
       return areIdle() ? undefined : pause(run, WAIT_MAX, areIdle);
@@ -105,9 +108,9 @@ function pause(run: LogRun, ms: number, isOver: NonNullable<LogRun['script']['wa
   });
 }
 
-function awaitFaultPoint(run: LogRun, moment: FaultPoint, servers: readonly number[]): void {
+function awaitFaultPoint(run: LogRun, moment: FaultPoint, servers: readonly number[], limitMs: number): void {
   let missing = servers;
-  pause(run, run.isLeaderless && moment === 'lead' ? LEADERLESS_WAIT : WAIT_MAX, (node, moments) => {
+  pause(run, run.isLeaderless && moment === 'lead' ? LEADERLESS_WAIT : limitMs, (node, moments) => {
     if (!moments.includes(moment)) return false;
     missing = missing.filter((each) => each !== node);
     return missing.length === 0;

@@ -46,7 +46,7 @@ export const PERSISTENCE = [
   ),
 ];
 
-const campaigns = [waitUntil('timeout', B, C), roundTrip];
+export const campaigns = [waitUntil('timeout', B, C), roundTrip];
 /** Every server is isolated, and B and C are candidates for the same epoch. */
 const rivals = (...others: ScriptRole[]): Commands => [
   ...awaitFirstLeader(B, C),
@@ -56,7 +56,7 @@ const rivals = (...others: ScriptRole[]): Commands => [
 /**
  * B and C compete for an epoch while A is an epoch behind. A can't accept the winner's first entry yet, so its log allows a second vote.
  */
-const rivalsAhead = [
+export const rivalsAhead = [
   awaitFirstLeader(B, C),
   crash(A),
   elected,
@@ -68,7 +68,7 @@ const rivalsAhead = [
   roundTrip,
 ].flat();
 const crossing = [replayMessages(B, C, 1), replayMessages(C, B, 1), roundTrip];
-const secondAsks = [
+export const secondAsks = [
   replayMessages(C, A, 1),
   replayMessages(C, B, 1),
   roundTrip,

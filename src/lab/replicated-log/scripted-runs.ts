@@ -355,23 +355,17 @@ const CRASHES = [
 ];
 
 /** As many requests as a random run of step 7 has, which is more than a disk holds. */
-const LOAD = 200;
-/** C is down while the others fill their logs. C3's last request is from before that, so only a snapshot remembers it. */
-const farBehind = [
-  ...awaitFirstLeader(C),
-  ...write(C3, A, 'y'),
-  heartbeat,
-  crash(C),
-  sendPuts(C1, LOAD / 2),
-  sendPuts(C2, LOAD / 2),
-  awaitReplies(C1, C2),
-];
+export const LOAD = 200;
+/** C is down while the others fill their logs. */
+export const missesLoad = [heartbeat, crash(C), sendPuts(C1, LOAD / 2), sendPuts(C2, LOAD / 2), awaitReplies(C1, C2)];
+/** C3's last request is from before the load, so only a snapshot remembers it. */
+export const farBehind = [...awaitFirstLeader(C), ...write(C3, A, 'y'), ...missesLoad];
 /**
  * C restarts and gets a snapshot. Two appends come after the leader's last snapshot, so they apply twice if the one it sends includes them.
  */
 const rejoins = [write(C1, A), write(C2, A), favorAsCandidates(C), restart(C), waitUntil('snapshot', C), heartbeat, heartbeat].flat();
 const catchesUp = [...farBehind, ...rejoins];
-const retried = [elected, ...read(C1, 'leader'), resendOldWrites, roundTrip, ...read(C1, 'leader', 'y')];
+export const retried = [elected, ...read(C1, 'leader'), resendOldWrites, roundTrip, ...read(C1, 'leader', 'y')];
 
 function compacting(who: ScriptRole, ...more: ScriptCommand[]): ScriptedRun {
   return scriptedRun(
@@ -440,5 +434,5 @@ const SNAPSHOTS = [
   compacting(A, waitUntil('answer', A)),
 ];
 
-/** The scripted runs of each step, starting at step 1. */
+/** The scripted runs of each step, starting at step 1. Seeds cycle through a list, so changing its length would change what they repeat. */
 export const SCRIPTED_RUNS: readonly (readonly ScriptedRun[])[] = [[], PERSISTENCE, ELECTION, REPLICATION, PARTITIONS, CRASHES, SNAPSHOTS];

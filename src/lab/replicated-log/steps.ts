@@ -19,7 +19,7 @@ export interface LogLabStep {
 }
 
 /** Part of a saved grade's key. Increase it when a change to the runs or the rules can change points, so that a class is regraded as a whole. */
-export const RUNS_REVISION = 3;
+export const RUNS_REVISION = 4;
 
 const LARGE_DISK = 1_000_000;
 const CRASH = 'crash';
@@ -36,9 +36,9 @@ export const LOG_LAB_STEPS: readonly LogLabStep[] = [
     kinds: [CRASH, CRASH, 'cut'],
     ops: 0,
     disk: LARGE_DISK,
-    share: 10,
+    share: 6,
   },
-  { title: 'Log replication', points: 15, servers: [3, 5], lost: 100, faults: [0, 0], kinds: [], ops: 8, disk: LARGE_DISK, share: 4 },
+  { title: 'Log replication', points: 15, servers: [3, 5], lost: 100, faults: [0, 0], kinds: [], ops: 8, disk: LARGE_DISK, share: 3 },
   {
     title: 'Network partitions',
     points: 20,
@@ -48,7 +48,7 @@ export const LOG_LAB_STEPS: readonly LogLabStep[] = [
     kinds: ['cut'],
     ops: 12,
     disk: LARGE_DISK,
-    share: 10,
+    share: 4,
   },
   {
     title: 'Crashes and partitions',
