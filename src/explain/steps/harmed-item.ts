@@ -93,7 +93,7 @@ function isFailedWrite(call: ProgramCall): boolean {
   return call.kind === 'request' && isAction(call) && call.write === undefined;
 }
 
-function isUpdate(call: ProgramCall): boolean {
+export function isUpdate(call: ProgramCall): boolean {
   return call.kind === 'peer' || call.write?.changes.some(({ kind }) => kind === 'set') === true;
 }
 

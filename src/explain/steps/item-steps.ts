@@ -11,7 +11,7 @@ import { unique, type ViolationEvidence } from './evidence.ts';
 import type { ViolationMark } from './explanation.ts';
 import type { FailedCheck } from './failed-check.ts';
 import { withNextCall } from './fault-hits.ts';
-import type { HarmedItem } from './harmed-item.ts';
+import { isUpdate, type HarmedItem } from './harmed-item.ts';
 import { callsAfter, isAction, siteOf, writeOf, type ProgramCall } from './program-calls.ts';
 import { staleSentence } from './data-steps.ts';
 
@@ -111,7 +111,9 @@ function weigh({ hits, effects, calls, implied }: HarmedItem, call: ProgramCall)
  * itself changes only fetched the work.
  */
 function findDecidingRead({ calls, effects, implied }: HarmedItem): ProgramCall | undefined {
-  const repeat = effects.findLast((call) => effects.some((each) => each.sent.event < call.sent.event && siteOf(each) === siteOf(call)));
+  const repeats = effects.filter((call) => effects.some((each) => each.sent.event < call.sent.event && siteOf(each) === siteOf(call)));
+  // A total keeps a repeated update, while later repeats may only clean up.
+  const repeat = repeats.findLast(isUpdate) ?? repeats.at(-1);
   const write = repeat && writeOf(repeat);
   if (repeat === undefined || write === undefined) return undefined;
 

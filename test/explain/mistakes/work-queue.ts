@@ -19,7 +19,8 @@ const NAMED = "zk.multi([{ create: `/state/${order}` }, { create: `/queue/${orde
 const ADD = "zk.set('/balance', String(Number(text) + price), stat.version)";
 const REMOVE = 'zk.delete(`/queue/${job}`)';
 
-const TWO_LOST_REPLIES = `program: starter.ts
+/** One worker books the first two orders, after these script lines. */
+const withFaults = (...faults: string[]): string => `program: starter.ts
 clients:
   - { name: frontend, run: frontend, timeout: 4s, start: none }
   - { name: worker, count: 2, run: worker, timeout: 4s, start: none }
@@ -28,12 +29,19 @@ clients:
 script:
   - until: all serving
   - setup: multi { create /queue; create /claims; create /state; create /balance 0 }
-  - lose-reply: { client: frontend, op: write }
-  - lose-reply: { client: worker1, op: set, path: /balance }
+${faults.map((line) => `  - ${line}`).join('\n')}
   - start: [frontend, worker1, shop]
-  - until: shop reports booked above 1`;
+  - until: shop reports booked above 1
+    within: 30s`;
+
+const LOST_BOOKING_REPLY = 'lose-reply: { client: worker1, op: set, path: /balance }';
 
 const changed = (...edits: (readonly [string, string])[]): string => edited(REPAIRED, edits);
+
+const RECORDS_LATE = changed(
+  [ACCEPT, "zk.create(`/queue/${order}`, order).catch(ignore('NODEEXISTS'))"],
+  [`await ${BOOK}`, `if (await zk.exists(\`/state/\${job}\`)) return ${REMOVE};\n  await ${BOOK}\n  await zk.create(\`/state/\${job}\`);`],
+);
 
 export const QUEUE_MISTAKES: Readonly<Record<string, QueueMistake>> = {
   'names jobs after their orders, and keeps no record': {
@@ -48,14 +56,8 @@ export const QUEUE_MISTAKES: Readonly<Record<string, QueueMistake>> = {
     order: 'order-3',
   },
   'records an order only after it has booked it': {
-    run: TWO_LOST_REPLIES,
-    source: changed(
-      [ACCEPT, "zk.create(`/queue/${order}`, order).catch(ignore('NODEEXISTS'))"],
-      [
-        `await ${BOOK}`,
-        `if (await zk.exists(\`/state/\${job}\`)) return ${REMOVE};\n  await ${BOOK}\n  await zk.create(\`/state/\${job}\`);`,
-      ],
-    ),
+    run: withFaults('lose-reply: { client: frontend, op: write }', LOST_BOOKING_REPLY),
+    source: RECORDS_LATE,
     tells: [
       /reply to frontend/,
       /set \/balance.*CONNECTIONLOSS.*commits the write anyway/,
@@ -65,11 +67,16 @@ export const QUEUE_MISTAKES: Readonly<Record<string, QueueMistake>> = {
     innocent: /claims/,
     order: 'order-1',
   },
+  'records an order late, and then drops its further repeats': {
+    run: withFaults('{ cut: frontend > shop, for: 9s }', LOST_BOOKING_REPLY),
+    source: RECORDS_LATE,
+    tells: [/exists \/state\/order-1 → null/, /set \/balance.*second time/],
+  },
   'deletes the job before it books': {
-    run: 'hidden-4',
+    run: withFaults('lose-reply: { client: worker1, op: delete, path: /queue/* }'),
     source: changed([ACCEPT, NAMED], [BOOK, `${REMOVE};\n  await ${ADD};`]),
-    tells: [/delete \/queue\/order-3 → CONNECTIONLOSS/, /No process reaches the set/],
-    order: 'order-3',
+    tells: [/delete \/queue\/order-1 → CONNECTIONLOSS/, /No process reaches the set/],
+    order: 'order-1',
   },
   'deletes the job while its booking is delayed': {
     run: 'hidden-1',
@@ -152,7 +159,7 @@ export const QUEUE_MISTAKES: Readonly<Record<string, QueueMistake>> = {
     tells: [/call shop.*TIMEOUT.*prints "skipping TIMEOUT" at repair.ts:\d+/, /delete \/queue/],
   },
   "doesn't recognize its own claim": {
-    run: 'hidden-4',
+    run: withFaults('lose-reply: { client: worker1, op: create }'),
     source: changed([`await ${CLAIM}.catch(ignore('NODEEXISTS'));`, `return ${CLAIM}.then(() => true, ignore('NODEEXISTS'));`]),
     tells: [/worker1: create \/claims.*CONNECTIONLOSS/, /worker1: create \/claims.*NODEEXISTS/],
   },
