@@ -30,9 +30,11 @@ const within = '30s';
 /** How many requests of one function are swept. Only a lock that polls makes more. */
 const SWEPT_REQUESTS_MAX = 12;
 const LOSSES_IN_A_ROW = 6;
+/** Outlasts a reconnection, and the requests that follow it. */
+const RECOVERY = '1500ms';
 /** A lag lasts up to 3 s more. After 20 s, the client would leave the lagging server by itself. */
 const LONG_LAG_MS = 15_000;
-/** The errors with which `acquire` may end when its session does. SYSTEMERROR stands for a code of the student's own. */
+/** The errors with which a function may end when its session does. SYSTEMERROR stands for a code of the student's own. */
 const SESSION_ERRORS = ['SESSIONEXPIRED', 'CONNECTIONLOSS', 'NONODE', 'SYSTEMERROR'];
 
 export const FIXED_SCENARIOS: readonly HiddenRunSetting[] = [
@@ -49,18 +51,28 @@ export const FIXED_SCENARIOS: readonly HiddenRunSetting[] = [
       ...write(cast.first, cast.root, ['NONODE', 'CONNECTIONLOSS']),
     ]),
   ),
-  scenario("The holder's old session expires while its write is on the way", writeArrivesLate),
+  scenario("The holder's old session expires while its write is on the way", (cast) => writeArrivesLate(cast, '8s')),
   scenario('The holder opens a new session and asks again', holderStartsOver),
   scenario('A waiting client leaves the queue', (cast) => waiterLeaves(cast, [{ [cast.second]: 'close', async: true }])),
   scenario("A waiting client's session expires", (cast) => waiterLeaves(cast, [{ expire: cast.second }])),
   scenario('A client overtakes one that asked earlier', overtake),
   scenario('The leader crashes while clients wait', leaderCrashes),
   scenario('One create is lost, and then the reply to the next', (cast) =>
-    contend(cast, { acquire: LOSSES.map((loss) => ({ [loss]: { client: cast.second, op: 'create' } })) }, '2500ms'),
+    contend(cast, { acquire: LOSSES.map((loss) => ({ [loss]: ownCreate(cast.second, cast.root) })) }, '2500ms'),
   ),
   ...[100, LONG_LAG_MS].map((lagMs) =>
     scenario('A client loses the reply to its create, and reconnects to a server that lags', (cast) => laggingServer(cast, lagMs)),
   ),
+  ...LOSSES.flatMap((loss) => [expireAfterLostCreate(loss), leaveAfterLostCreate(loss)]),
+  scenario("The holder's write is lost, and its old session expires while the retry is on the way", (cast) =>
+    writeArrivesLate(cast, '6500ms', [{ 'lose-request': { client: cast.first, op: 'setData', optional: true } }]),
+  ),
+  scenario("The holder's delete is lost, and its session expires before the retry", ({ first, root }) => [
+    ...lock(first, root),
+    { 'lose-request': ownDelete(first, root) },
+    { [first]: `unlock ${root}`, async: true, expect: ['ok', ...SESSION_ERRORS] },
+    ...expireWhenDisconnected(first),
+  ]),
 ];
 
 /** Counts the lock's requests in a run without faults, and returns runs that lose or delay each of them in turn. */
@@ -74,7 +86,8 @@ export function sweepRequests(submission: Submission): HiddenRunSetting[] {
   const beforeWait = sentAt('acquire').filter((at) => at < releasedAt);
   return [
     ...FUNCTIONS.flatMap((name) => sentAt(name).flatMap((_, skip) => LOSSES.map((loss) => loseOne(name, loss, skip)))),
-    ...LOSSES.flatMap((loss) => sentAt('acquire').map((_, skip) => loseDuringRecovery(loss, skip))),
+    ...LOSSES.flatMap((loss) => sentAt('acquire').map((_, skip) => loseDuringRecovery('acquire', loss, skip))),
+    ...LOSSES.flatMap((loss) => [0, 1].map((skip) => loseDuringRecovery('release', loss, skip))),
     ...sentAt('acquire').map((_, skip) => loseWhileLagging(skip + 1)),
     ...(['acquire', 'release'] as const).flatMap((name) => opsOf(name).map((op) => loseMany(name, op))),
     ...beforeWait.flatMap((_, skip) => (skip === 0 ? [] : [releaseBefore(skip), leaveBefore(skip), expireBefore(skip)])),
@@ -117,6 +130,10 @@ const write = (client: string, root: string, expect: readonly string[] = ['ok'])
 ];
 const takeTurn = (client: string, root: string): Lines => [...awaitTurn(client), ...unlock(client, root)];
 
+/** A lock may write elsewhere first, for example to make sure that its root exists. */
+const ownCreate = (client: string, root: string) => ({ client, op: 'create', path: `${root}/*` });
+const ownDelete = (client: string, root: string) => ({ client, op: 'delete', path: `${root}/*` });
+
 function enqueue(client: string, root: string, expect?: readonly string[]): Lines {
   return [...ask(client, root, expect), { until: `${root}/${client}-* exists on leader`, within }, { wait: '20ms' }];
 }
@@ -153,7 +170,7 @@ function contend({ first, second, third, root }: Cast, faults: Partial<Record<Fu
 }
 
 /** Usually the holder outlasts the reconnection. Sometimes it releases before the second client is back. */
-const pickHold = (below: RandomInt): string => (below(4) === 0 ? '20ms' : '1500ms');
+const pickHold = (below: RandomInt): string => (below(4) === 0 ? '20ms' : RECOVERY);
 
 function loseOne(name: FunctionName, loss: Loss, skip: number): HiddenRunSetting {
   const what = loss === 'lose-reply' ? `The reply to request ${skip + 1}` : `Request ${skip + 1}`;
@@ -164,17 +181,43 @@ function loseOne(name: FunctionName, loss: Loss, skip: number): HiddenRunSetting
 }
 
 /** The second loss hits the code that looks for the znode, which no run with one fault reaches. */
-function loseDuringRecovery(loss: Loss, skip: number): HiddenRunSetting {
-  return scenario('The connection breaks during a create, and again soon after', (cast) => {
+function loseDuringRecovery(name: 'acquire' | 'release', loss: Loss, skip: number): HiddenRunSetting {
+  const [op, selectWrite] = name === 'acquire' ? ['create', ownCreate] : ['delete', ownDelete];
+  return scenario(`The connection breaks during a ${op}, and again soon after`, (cast) => {
     const client = cast.second;
-    const acquire = [
-      { [loss]: { client, op: 'create' } },
+    const faults = [
+      { [loss]: selectWrite(client, cast.root) },
       {
         [loss === 'lose-reply' ? 'lose-request' : 'lose-reply']: { client, skip: loss === 'lose-reply' ? skip + 1 : skip, optional: true },
       },
     ];
-    return contend(cast, { acquire }, pickHold(cast.below));
+    return contend(cast, { [name]: faults }, pickHold(cast.below));
   });
+}
+
+function describeLostCreate(loss: Loss): string {
+  return loss === 'lose-reply' ? 'The reply to a create is lost' : 'A create is lost';
+}
+
+function expireAfterLostCreate(loss: Loss): HiddenRunSetting {
+  return scenario(`${describeLostCreate(loss)}, and the session expires before the retry`, ({ first, second, root }) => [
+    ...lock(first, root),
+    { [loss]: ownCreate(second, root) },
+    ...ask(second, root, SESSION_ERRORS),
+    ...expireWhenDisconnected(second),
+  ]);
+}
+
+function expireWhenDisconnected(client: string): Lines {
+  return [{ until: `${client} is not connected`, within }, { expire: client }, ...awaitTurn(client)];
+}
+
+/** A lock may wait with other code after it has recovered. */
+function leaveAfterLostCreate(loss: Loss): HiddenRunSetting {
+  return scenario(`${describeLostCreate(loss)}, and later the client ahead leaves`, (cast) => [
+    { [loss]: ownCreate(cast.third, cast.root) },
+    ...waiterLeaves(cast, [{ wait: RECOVERY }, { [cast.second]: 'close', async: true }]),
+  ]);
 }
 
 function loseMany(name: FunctionName, op: string): HiddenRunSetting {
@@ -191,11 +234,18 @@ function laggingServer(cast: Cast, leastLagMs: number, more: Lines = []): Lines 
   const acquire = [
     { move: { client, to: 's1' } },
     { wait: '200ms' },
-    { stall: { server: 's2', thread: 'CommitProcessor', for: `${lagMs}ms` } },
-    { 'lose-reply': { client, op: 'create' } },
+    { 'lose-reply': ownCreate(client, root) },
     ...more,
+    { delay: { type: 'OP', ...ownCreate(client, root), by: '100ms' } },
   ];
-  const waiting = [{ until: `${root}/${client}-* exists on s1`, within }, { wait: '20ms' }, { kill: 's1' }];
+  const waiting = [
+    // s2 would refuse the session if it had also missed a write that came before the create.
+    { wait: '50ms' },
+    { stall: { server: 's2', thread: 'CommitProcessor', for: `${lagMs}ms` } },
+    { until: `${root}/${client}-* exists on s1`, within },
+    { wait: '20ms' },
+    { kill: 's1' },
+  ];
   return contend(cast, { acquire, waiting }, `${lagMs + 500}ms`);
 }
 
@@ -256,7 +306,7 @@ function waiterLeaves({ first, second, third, root }: Cast, leave: Lines): Lines
 
 function overtake({ first, second, root }: Cast): Lines {
   return [
-    { delay: { type: 'OP', client: second, op: 'create', by: '1s' } },
+    { delay: { type: 'OP', ...ownCreate(second, root), by: '1s' } },
     ...ask(second, root),
     { wait: '100ms' },
     ...lock(first, root),
@@ -287,13 +337,14 @@ function holderExpires({ first, second, third, root }: Cast, lateWrite: Lines): 
 }
 
 /** The old session of 9 s expires after anything that `guardedSet` reads first, and before its write arrives. */
-function writeArrivesLate({ first, second, root }: Cast): Lines {
+function writeArrivesLate({ first, second, root }: Cast, writeAfter: string, faults: Lines = []): Lines {
   return [
     ...lock(first, root),
     { open: first },
-    { wait: '8s' },
+    { wait: writeAfter },
     ...enqueue(second, root),
     { [first]: 'sync /' },
+    ...faults,
     { delay: { type: 'OP', client: first, op: 'setData', by: '5s', optional: true } },
     ...write(first, root, ['NONODE', 'CONNECTIONLOSS']),
     ...takeTurn(second, root),
@@ -307,7 +358,7 @@ function holderStartsOver({ first, second, root }: Cast): Lines {
     ...enqueue(second, root),
     { open: first },
     { until: `${first} is connected` },
-    { 'lose-request': { client: first, op: 'create' } },
+    { 'lose-request': ownCreate(first, root) },
     ...ask(first, root),
     ...takeTurn(second, root),
     ...takeTurn(first, root),

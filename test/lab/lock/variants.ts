@@ -17,6 +17,10 @@ const MULTI = "await zk.multi([\n    { op: 'check', path: own },\n    { op: 'set
 const GUARDED = 'zk.multi([{ check: own }, { set: path, data }])';
 const RETRY =
   "for (;;) {\n    try {\n      return await call();\n    } catch (error) {\n      if (codeOf(error) !== 'CONNECTIONLOSS') throw error;";
+const ENSURE_ROOT = [
+  'const own = await join',
+  "await patiently(() => zk.create(root)).catch((error) => { if (codeOf(error) !== 'NODEEXISTS') throw error; }); const own = await join",
+] as const;
 const NOT_HELD = "throw Object.assign(new Error('lost'), { code: 'NONODE' })";
 
 export const CORRECT: Readonly<Record<string, string>> = {
@@ -61,6 +65,14 @@ export const CORRECT: Readonly<Record<string, string>> = {
          if (name.startsWith(zk.name + '-') && !own.endsWith(name)) await release(zk, root + '/' + name);`,
     ],
   ),
+  'creates its root, and checks a lost delete before it retries': edited(ENSURE_ROOT, [
+    DELETE,
+    `await zk.delete(own).catch(async (error) => {
+       if (codeOf(error) !== 'CONNECTIONLOSS') throw error;
+       await patiently(() => zk.sync(own));
+       if (await patiently(() => zk.exists(own))) await release(zk, own);
+     });`,
+  ]),
   'looks for its znode before it writes, and reads back a lost write': edited([
     MULTI,
     `const names = await patiently(() => zk.children(own.slice(0, own.lastIndexOf('/'))));
@@ -129,6 +141,20 @@ export const UNSAFE: Mistakes = {
     ]),
     STALE_WRITE,
   ],
+  'checks and then writes after a lost connection': [
+    'the retry is on the way',
+    edited([
+      MULTI,
+      `try { return await ${GUARDED}; } catch (error) { if (codeOf(error) !== 'CONNECTIONLOSS') throw error; }
+       await zk.sync(own); await zk.get(own); await zk.set(path, data);`,
+    ]),
+    STALE_WRITE,
+  ],
+  'waits only once after it has found its znode': [
+    'later the client ahead leaves',
+    edited([FOUND, `if (mine !== undefined) { zk.wasFound = true; ${FOUND} }`], [WAIT, `${WAIT} if (zk.wasFound) return own;`]),
+    TWO_HOLDERS,
+  ],
   'releases the lowest znode': [
     'paused',
     edited([
@@ -142,6 +168,28 @@ export const UNSAFE: Mistakes = {
 export const STUCK: Mistakes = {
   'creates again after a lost reply': ['reply to request 1 of acquire', edited([FOUND, '']), TWO_ZNODES],
   "doesn't sync before it looks for its znode": ['a server that lags', edited([SYNC, '']), TWO_ZNODES],
+  "creates its root first, and doesn't sync": ['a server that lags', edited(ENSURE_ROOT, [SYNC, '']), TWO_ZNODES],
+  'retries its sync after its session has expired': [
+    'create is lost, and the session expires',
+    edited([SYNC, 'while (await zk.sync(root).then(() => false, () => true));']),
+    /keeps trying after its session has expired/,
+  ],
+  'retries its delete after its session has expired': [
+    'delete is lost, and its session expires',
+    edited([DELETE, "while (await zk.delete(own).then(() => false, (error) => codeOf(error) !== 'NONODE'));"]),
+    /keeps trying after its session has expired/,
+  ],
+  "doesn't retry its check of a lost delete": [
+    'during a delete, and again soon after',
+    edited([
+      DELETE,
+      `await zk.delete(own).catch(async (error) => {
+         if (codeOf(error) !== 'CONNECTIONLOSS') throw error;
+         if (await zk.exists(own)) await release(zk, own);
+       });`,
+    ]),
+    /`release` failed with CONNECTIONLOSS/,
+  ],
   'sleeps instead of syncing': ['a server that lags', edited([SYNC, 'await zk.sleep(4500);']), TWO_ZNODES],
   'takes a lost sync for a success': ['a lagging server, and then', edited([SYNC, 'await zk.sync(root).catch(() => {});']), TWO_ZNODES],
   "doesn't retry its create": [
