@@ -15,6 +15,7 @@ const REPAIR_LAB: ApplicationLab = {
   title: 'An exactly-once work queue',
   folder: '05-fix-a-work-queue',
   hunted: [],
+  swept: [],
   sources: {},
   requiredExports: [],
   points: { public: 30, hidden: 70 },

@@ -15,7 +15,7 @@ import { FIXES, REPAIRED, STARTER } from './repair/fixes.ts';
 import { skipPacking } from './skip-packing.ts';
 
 const LAB = requireLab('5', 'test');
-const LATER_SCENARIO = /(?:public-[23]|hidden-\d)-.*\.yaml$/;
+const LATER_SCENARIO = /(?:public-[23]|hidden)-.*\.yaml$/;
 /** The lab with only its first scenario. */
 const SHORT_LAB = Object.fromEntries(Object.entries(LAB.files).filter(([name]) => !LATER_SCENARIO.test(name)));
 const grade = (source: string, files = LAB.files) =>

@@ -1,4 +1,4 @@
-name: A worker loses each of its writes, and each of their replies
+name: The shop repeats an order two minutes later
 program: starter.ts
 clients:
   - { name: frontend, run: frontend, timeout: 4s, start: none }
@@ -9,23 +9,14 @@ script:
   - until: all serving
   - setup: multi { create /queue; create /claims; create /state; create /balance 0 }
   - setup: close
-  - start: [frontend, worker1, shop]
-  - lose-reply: { client: worker1, op: write, skip: 0, optional: true }
+  - start: [frontend, worker]
+  - until: frontend is connected
+  - cut: frontend > shop
+  - start: shop
+  - wait: 3500ms
+  - pause: shop
+  - heal: all
+  - wait: 2min
+  - resume: shop
   - until: shop reports booked above 1
     within: 30s
-  - lose-reply: { client: worker1, op: write, skip: 1, optional: true }
-  - until: shop reports booked above 3
-    within: 30s
-  - lose-reply: { client: worker1, op: write, skip: 2, optional: true }
-  - until: shop reports booked above 5
-    within: 30s
-  - lose-request: { client: worker1, op: write, skip: 0, optional: true }
-  - until: shop reports booked above 7
-    within: 30s
-  - lose-request: { client: worker1, op: write, skip: 1, optional: true }
-  - until: shop reports booked above 9
-    within: 30s
-  - lose-request: { client: worker1, op: write, skip: 2, optional: true }
-  - until: shop reports booked above 11
-    within: 30s
-  - start: worker2

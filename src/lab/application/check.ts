@@ -10,7 +10,7 @@ import { checkExports, findFailure } from './grade.ts';
 /** Throws an InputError for a scenario that a student could pass by deleting code. */
 export function assertNeedsWork(lab: ApplicationLab, starter: string): void {
   const idle = checkExports(lab, starter).map((name) => `export async function ${name}() {}`);
-  for (const scenario of lab.hunted) {
+  for (const scenario of [...lab.hunted, ...lab.swept]) {
     const { file } = scenario;
     const refuse = (why: string): InputError => new InputError({ file, line: 0, column: 0 }, why);
     const text = embedApplication(lab, scenario, starter);

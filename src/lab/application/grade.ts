@@ -1,4 +1,4 @@
-/** Grades an application: each public scenario as it's written, and then hunts that continue every scenario with random faults. */
+/** Grades an application: each scenario as it's written, then some with a fault at each write, and then the others with random faults. */
 import { assert } from '../../base/assert.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { collectFiles } from '../../programs/files.ts';
@@ -17,6 +17,7 @@ import type { GradedItemTimer, GradeTask, PublicScenario } from '../grade.ts';
 import { publicPoints, submissionFileName, type ApplicationLab } from '../lab.ts';
 import { collectClues, lastError, lastPrints, makeClues } from './clues.ts';
 import { embedApplication, makeSourceReader } from './files.ts';
+import { sweepWrites } from './sweep.ts';
 import { invariantLabel } from '../../properties/names.ts';
 import { listFailedLines } from '../../explain/line/failure.ts';
 import { findProgramSymptom } from '../../explain/line/program-symptom.ts';
@@ -29,6 +30,8 @@ type Failure = Pick<UnexplainedItem, 'why' | 'scenario' | 'event' | 'output' | '
 const PASSED: Failure = { why: [], scenario: null };
 /** Maximum number of candidates to try when a counterexample is minimized. */
 const CANDIDATES_MAX = 40;
+/** A sweep's run is short, and takes less than half as long as a random one. */
+const SWEEP_RUNS_PER_RANDOM_RUN = 2;
 
 /** Returns the functions that the student's file exports. Throws an InputError if it doesn't load, or lacks a required one. */
 export function checkExports(lab: ApplicationLab, source: string): readonly string[] {
@@ -51,12 +54,11 @@ function listExports(lab: ApplicationLab, file: string, source: string): readonl
 }
 
 export function* gradeApplication(lab: ApplicationLab, task: GradeTask, lap: GradedItemTimer): Generator<number, UnexplainedItem[]> {
-  const { source, scenarios, seed, seeds, isPractice = false } = task;
-  const embedded = lab.hunted.map((scenario) => ({ file: scenario.file, text: embedApplication(lab, scenario, source) }));
+  const { seeds, isPractice = false } = task;
   const marks = Array.from(gradeApplicationScenarios(lab, task), lap);
   const failure = marks.some(({ why }) => why.length > 0)
     ? { why: [LAB_TEXT.scenariosFirst], scenario: null }
-    : (findFirstFailure(lab, embedded.slice(scenarios.length)) ?? (yield* hunt(lab, embedded, seed, seeds)));
+    : yield* findHiddenFailure(lab, task);
   const of = lab.points.hidden;
   return [...marks, lap({ title: LAB_TEXT.hunt(seeds, isPractice), points: failure === null ? of : 0, of, ...(failure ?? PASSED) })];
 }
@@ -71,6 +73,25 @@ export function* gradeApplicationScenarios(lab: ApplicationLab, { source, scenar
     const of = publicPoints(lab, i, scenarios.length);
     yield { title: file, points: failure === null ? of : 0, of, ...(failure ?? PASSED) };
   }
+}
+
+function* findHiddenFailure(lab: ApplicationLab, task: GradeTask): Generator<number, Failure | null> {
+  const embed = (scenario: PublicScenario): PublicScenario => ({ file: scenario.file, text: embedApplication(lab, scenario, task.source) });
+  const hunted = lab.hunted.map(embed);
+  const swept = lab.swept.map(embed);
+  const scripted = findFirstFailure(lab, [...hunted.slice(task.scenarios.length), ...swept]);
+  if (scripted !== null) return scripted;
+
+  // The sweep is never cut short. To save its time, it replaces up to half of the random runs.
+  const sweep = swept.flatMap(sweepWrites);
+  const replaced = Math.floor(Math.min(sweep.length / SWEEP_RUNS_PER_RANDOM_RUN, task.seeds / 2));
+  for (const [i, scenario] of sweep.entries()) {
+    yield Math.floor((replaced * i) / sweep.length);
+    const failure = findFailure(lab, scenario);
+    if (failure !== null) return failure;
+  }
+
+  return yield* hunt(lab, hunted, task, replaced);
 }
 
 function findFirstFailure(lab: ApplicationLab, scenarios: readonly PublicScenario[]): Failure | null {
@@ -106,9 +127,14 @@ export function findFailure(lab: ApplicationLab, { file, text }: PublicScenario)
 }
 
 /** The runs take turns among the scenarios. One counterexample is enough, because a real mistake fails only a few runs. */
-function* hunt(lab: ApplicationLab, scenarios: readonly PublicScenario[], first: number, seeds: number): Generator<number, Failure | null> {
+function* hunt(
+  lab: ApplicationLab,
+  scenarios: readonly PublicScenario[],
+  { seed: first, seeds }: GradeTask,
+  skipped: number,
+): Generator<number, Failure | null> {
   const runners = scenarios.map(makeRunner);
-  for (let done = 0; done < seeds; done++) {
+  for (let done = skipped; done < seeds; done++) {
     yield done;
     const { result, find } = runners[done % runners.length]?.(first + done) ?? {};
     if (find !== undefined && find !== null) {

@@ -29,6 +29,7 @@ export type LabFiles = Readonly<Record<string, string>>;
 
 export const MANIFEST = 'lab.yaml';
 
+const SWEPT_PREFIX = 'hidden-sweep-';
 const COMMON_KEYS = ['title', 'number', 'about', 'hints'];
 const CODE_KEYS = ['points', 'invariants', 'servers'];
 const DEFAULT_INVARIANTS: readonly PropertyId[] = ['I-LEAD', 'I-LOSS', 'I-AGR', 'I-LIVE'];
@@ -53,10 +54,10 @@ export function defineLab(files: LabFiles, where: string): Lab {
   const inDirectory = ({ file, text }: PublicScenario): PublicScenario => ({ file: `${where}/${file}`, text });
   const hidden = scenarioFiles(files, 'hidden').map(inDirectory);
   const shown = scenarioFiles(files, 'public').map(inDirectory);
-  const hunted = [...shown, ...hidden];
+  const scenarios = [...shown, ...hidden];
   // Invalid YAML would pass for a scenario without programs.
-  if (base === null) for (const { file, text } of hunted) readYaml(text, file);
-  const isApplication = base === null ? hunted.some(({ text }) => hasPrograms(text)) : isApplicationLab(base);
+  if (base === null) for (const { file, text } of scenarios) readYaml(text, file);
+  const isApplication = base === null ? scenarios.some(({ text }) => hasPrograms(text)) : isApplicationLab(base);
   fields.keys([], '"extends: vote"', [
     'extends',
     ...(base === null ? ['id', 'exports'] : []),
@@ -70,10 +71,11 @@ export function defineLab(files: LabFiles, where: string): Lab {
   };
   if (isApplicationLab(lab)) {
     const sources = Object.fromEntries(Object.entries(files).filter(([name]) => isLabSource(name)));
-    return { ...lab, ...names, points: readPoints(fields, lab), hunted, sources };
+    const swept = hidden.filter(({ file }) => file.startsWith(`${where}/${SWEPT_PREFIX}`));
+    return { ...lab, ...names, points: readPoints(fields, lab), hunted: scenarios.filter((each) => !swept.includes(each)), swept, sources };
   }
   if (isProgramLab(lab)) {
-    const schedules = hunted.map(({ file, text }) => readSchedule(text, file));
+    const schedules = scenarios.map(({ file, text }) => readSchedule(text, file));
     return { ...lab, ...names, steps: readSteps(fields, lab), schedules };
   }
   if (isCodeLab(lab)) return { ...withOverrides(fields, lab, hidden, shown), ...names };
@@ -101,7 +103,7 @@ function newLab(fields: FieldReader): Pick<CodeLab, 'id' | 'number' | 'title' | 
 
 function newApplicationLab(fields: FieldReader): ApplicationLab {
   const paths = fields.has('exports') ? fields.items(['exports'], '[offer, take]') : [];
-  return { ...newLab(fields), hunted: [], sources: {}, requiredExports: paths.map((path) => fields.text(path, 'offer')) };
+  return { ...newLab(fields), hunted: [], swept: [], sources: {}, requiredExports: paths.map((path) => fields.text(path, 'offer')) };
 }
 
 function readDecision(fields: FieldReader, path: YamlPath): string {

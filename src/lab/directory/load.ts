@@ -47,7 +47,8 @@ export function loadLab(name: string, own: LabFiles, readBuiltIn: (lab: Lab) => 
   const about = fields.has('about') ? fields.text(['about'], '"Decide when a write commits."') : '';
   const hints = readHints(fields.has('hints') ? fields : openFields(inherited[MANIFEST] ?? '', MANIFEST));
   const inheritsHandout = files['handout.md'] === inherited['handout.md'];
-  return { ...lab, name, about, hints, inheritsHandout, files: withoutUnusedSources(lab, files, isApplicationLab(lab) ? lab.hunted : []) };
+  const scenarios = isApplicationLab(lab) ? [...lab.hunted, ...lab.swept] : [];
+  return { ...lab, name, about, hints, inheritsHandout, files: withoutUnusedSources(lab, files, scenarios) };
 }
 
 function withoutUnusedSources(lab: Lab, files: LabFiles, scenarios: readonly PublicScenario[]): LabFiles {
