@@ -24,3 +24,7 @@ export function joinFirstFew(names: readonly string[]): string {
 export function thereIsNo(noun: string): string {
   return `there ${/^[a-z]+s\b/.test(noun) ? 'are' : 'is'} no ${noun}`;
 }
+
+export function capitalize(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}

@@ -6,10 +6,11 @@ import { RULES } from '../spec/step.ts';
 import type { Explanation, ExplanationStep } from './steps/explanation.ts';
 import { shortTimeText } from '../text/time.ts';
 import { escapeMarkdown } from './report/markdown.ts';
+import { contrastLines } from '../text/decisive-step.ts';
 
-function stepParagraphs({ text, contrast, sequel }: ExplanationStep): string[] {
-  const sides = contrast === null ? [] : [`Bug: ${contrast.bug.join(' → ')}`, `Fix: ${contrast.fix.join(' → ')}`];
-  return [text, ...sides.map((side) => escapeControlChars(side)), sequel].filter((line) => line !== '');
+function stepParagraphs(step: ExplanationStep): string[] {
+  const sides = contrastLines(step).map((side) => escapeControlChars(side));
+  return [step.text, ...sides, step.sequel].filter((line) => line !== '');
 }
 
 function scriptLinesText({ scriptLines }: ExplanationStep): string {

@@ -1,6 +1,6 @@
 /** Decides what a grade starts with, on the page and in the terminal. */
 
-interface Item {
+export interface Item {
   readonly points: number;
   readonly of: number;
   readonly why: readonly string[];

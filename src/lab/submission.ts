@@ -1,7 +1,7 @@
 /** Opens a student's file and registers it as a mutation. Its name consists of the lab's id and a hash of the text. */
 import { predates } from '../base/version.ts';
 import { BUG_FREE_DECISIONS } from '../ensemble/spec.ts';
-import { addCustomMutation, customMutationName, customMutations } from '../mutations/custom-mutations.ts';
+import { addCustomMutation, customMutationName, customMutations, editedRules } from '../mutations/custom-mutations.ts';
 import type { SandboxedCode } from './sandboxed-code.ts';
 import type { ScenarioDocument } from '../scenario/document.ts';
 import { InputError } from '../scenario/input-error.ts';
@@ -26,8 +26,12 @@ export interface Submission {
 export function openSubmission(lab: CodeLab, source: string, code: SandboxedCode): Submission {
   const missing = lab.exports.filter((name) => !code.exports.includes(name));
   if (missing.length > 0) throw new InputError({ file: code.file, line: 0, column: 0 }, `this file must export ${missing.join(' and ')}.`);
+
+  const edits = lab.editsOf(code);
+  // On the servers, an export has the name of the rule that it replaces, and any other only answers a question.
+  const studentExports = lab.tracerOf === undefined ? editedRules(edits) : lab.exports;
   const { id: mutation } = addCustomMutation(
-    { id: lab.id, edits: lab.editsOf(code), carriedAs: codeKeyOf(lab), traceFunction: lab.tracerOf?.(code) },
+    { id: lab.id, edits, carriedAs: codeKeyOf(lab), traceFunction: lab.tracerOf?.(code), studentExports },
     source,
     BUG_FREE_DECISIONS,
   );
@@ -73,7 +77,7 @@ function openRules(key: string, source: string, open: () => SandboxedCode): Inpu
   // Every lab replaces one of the labs' rules, so code without any has only been taken for one.
   const labEdits = isLab ? exportedDecisions(open()) : [];
   if (labEdits.length > 0) {
-    addCustomMutation({ id, edits: labEdits, carriedAs: key }, source, BUG_FREE_DECISIONS);
+    addCustomMutation({ id, edits: labEdits, carriedAs: key, studentExports: editedRules(labEdits) }, source, BUG_FREE_DECISIONS);
     return [];
   }
   const { edits, warnings } = readCarriedRules(open(), id);

@@ -14,6 +14,8 @@ export interface ScenarioOptions<Name extends string = string> {
   readonly preset?: Preset;
   /** Extra invariants to check: I-SYNC, which ZooKeeper doesn't guarantee, or I-DUR, I-REF, I-CAUSE, I-RULE, I-SPEC, I-WORK, I-TIME, I-STUCK, I-LEASE, and I-PREM, which hunts check. */
   readonly check?: InvariantId | ReadonlyArray<InvariantId>;
+  /** The file that a student edits in a lab, such as ../lock.ts. If it exists, the command runs it instead of the scenario's own copy. */
+  readonly studentFile?: string;
   /** `fine` schedules every event separately. `coarse` runs an event's consequences right after it. */
   readonly mode?: 'fine' | 'coarse';
   /** `realistic` adds Linux's TCP for partitions and packet loss, the client's reconnect pause, a phase for each server's tick, the page cache's write-back, and a cost for each part of a multi. Default: simple. */

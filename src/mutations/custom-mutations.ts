@@ -17,6 +17,7 @@ export interface CustomMutation {
   readonly isChange?: boolean;
   readonly isSealed?: boolean;
   readonly traceFunction?: Mutation['traceFunction'];
+  readonly studentExports?: readonly string[];
 }
 
 let known = new Map<string, Mutation>();
@@ -26,7 +27,7 @@ let known = new Map<string, Mutation>();
  * `table` lacks. Identical code replaces the earlier registration.
  */
 export function addCustomMutation(
-  { id, edits, carriedAs, isChange = false, isSealed = false, traceFunction }: CustomMutation,
+  { id, edits, carriedAs, isChange = false, isSealed = false, traceFunction, studentExports }: CustomMutation,
   code: string,
   table: DecisionTable,
   file: string | null = null,
@@ -50,6 +51,7 @@ export function addCustomMutation(
     difficulty: 1,
     file,
     ...(traceFunction && { traceFunction }),
+    ...(studentExports && { studentExports }),
   } as const;
   const mutation = carriedAs === undefined ? own : { ...own, code: { [carriedAs]: code }, change: isChange ? code : undefined, isSealed };
   known.delete(named);

@@ -86,6 +86,8 @@ export interface Mutation {
   readonly code?: Readonly<Record<string, string>>;
   /** That code, if it's the user's own change to some rules and not a lab's. */
   readonly change?: string | undefined;
+  /** The exports of a student's file that take the place of ZooKeeper's code, if the mutation is a lab's answer. */
+  readonly studentExports?: readonly string[];
   /** Set for a bug of lab 6, whose rule nothing may name or show until it has made a run violate an invariant. */
   readonly isSealed?: boolean;
 }

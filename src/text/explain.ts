@@ -1,5 +1,6 @@
 /** Text of `zablab explain`. */
 import { pluralize } from '../base/english.ts';
+import { nameStudentCode } from './student-code.ts';
 
 export interface PresetAndMutations {
   readonly preset: string;
@@ -11,24 +12,47 @@ export interface SideNames {
   readonly mutated: string;
   readonly fixed: string;
   readonly runs: string;
+  /** What a run can switch to. */
+  readonly remedy: string;
+  /** What to say if the runs don't differ. */
+  readonly identical: string;
 }
 
-export const BUG_AND_FIX: SideNames = { mutated: 'bug', fixed: 'fix', runs: 'The runs with the bug and with the fix' };
+export const BUG_AND_FIX: SideNames = {
+  mutated: 'bug',
+  fixed: 'fix',
+  runs: 'The runs with the bug and with the fix',
+  remedy: 'the fix',
+  identical: 'The runs with the bug and with the fix are identical, because this scenario never triggers the bug.',
+};
 
 /** The user's own change may well be no bug. */
-export const WITH_AND_WITHOUT: SideNames = { mutated: 'with', fixed: 'without', runs: 'The runs with and without the change' };
+export const WITH_AND_WITHOUT: SideNames = {
+  ...BUG_AND_FIX,
+  mutated: 'with',
+  fixed: 'without',
+  runs: 'The runs with and without the change',
+};
+
+/** `studentCode` is a name such as "your planSync". */
+export function studentSides(studentCode: string): SideNames {
+  const runs = `The runs with ${studentCode} and with ZooKeeper's code`;
+  return { mutated: 'yours', fixed: 'original', runs, remedy: "ZooKeeper's code", identical: `${runs} are identical.` };
+}
 
 export const DIFFERENCE_TEXT = {
-  setting: ({ preset, mutations }: PresetAndMutations): string =>
-    `preset ${preset}, ${mutations.length === 0 ? 'no bugs' : mutations.length > 3 ? pluralize(mutations.length, 'bug') : mutations.join(', ')}`,
+  setting: ({ preset, mutations }: PresetAndMutations): string => {
+    const bugs = mutations.length > 3 ? pluralize(mutations.length, 'bug') : mutations.join(', ') || 'no bugs';
+    return `preset ${preset}, ${nameStudentCode(mutations) ?? bugs}`;
+  },
   shared: (event: number, { runs }: SideNames): string =>
     event === 1 ? `${runs} differ from the start.` : `${runs} are identical through event ${event - 1}.`,
   event: (event: number, time: string): string => `They diverge at event ${event} (${time}).`,
   state: (event: number, time: string): string => `Event ${event} (${time}) happens in both, but has different effects.`,
-  decisive: (event: number, time: string): string =>
-    `The deciding event is ${event} (${time}). It's the last decision at which switching to the fix still prevents the violation.`,
-  decisiveToo: "This is also the deciding event. It's the last decision at which switching to the fix still prevents the violation.",
-  none: 'The runs with the bug and with the fix are identical, because this scenario never triggers the bug.',
+  decisive: (event: number, time: string, { remedy }: SideNames): string =>
+    `The deciding event is ${event} (${time}). It's the last decision at which switching to ${remedy} still prevents the violation.`,
+  decisiveToo: ({ remedy }: SideNames): string =>
+    `This is also the deciding event. It's the last decision at which switching to ${remedy} still prevents the violation.`,
   sealed: 'This bug is sealed. Its rule stays hidden until the bug makes your run violate an invariant.',
   over: 'the run has ended',
   nothing: 'no other state changes',

@@ -1,12 +1,15 @@
 /** Texts of a counterexample's report. */
+import { nameStudentCode } from './student-code.ts';
 export const REPORT_TEXT = {
   violated: (property: string, event: number, time: string, explanation: string): string =>
     `**${property}** is violated at event ${event} (${time}): ${explanation}`,
   nothing: 'No invariant is violated in this run.',
   run: 'Run settings',
   seed: (seed: string): string => `seed ${seed}`,
-  setting: (preset: string, mutations: readonly string[]): string =>
-    `preset \`${preset}\`, ${mutations.length === 0 ? 'no bugs' : `bugs ${mutations.map((id) => `\`${id}\``).join(', ')}`}`,
+  setting: (preset: string, mutations: readonly string[]): string => {
+    const bugs = mutations.length === 0 ? 'no bugs' : `bugs ${mutations.map((id) => `\`${id}\``).join(', ')}`;
+    return `preset \`${preset}\`, ${nameStudentCode(mutations) ?? bugs}`;
+  },
   version: (version: string): string => `Zablab ${version}`,
   trace: (hash: string, events: number): string => `trace \`${hash}\`, ${events} events`,
   narration: 'Timeline',

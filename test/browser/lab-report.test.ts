@@ -89,6 +89,30 @@ suite('browser', findChromium(), (chromium) => {
     });
   });
 
+  test("lab 4's steps are in view and mark their lines, and after a reload its failure is retried first", RELOADS, async () => {
+    const page = await open('#labs=lock', { viewport: { width: 1366, height: 650 } });
+    const results = region(page, 'Results');
+    const program = page.getByRole('textbox', { name: 'Your program' });
+    const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
+
+    await press('Grade');
+    await results.getByRole('button', { name: 'Select step 1', exact: true }).click();
+    expect(await program.locator('.cm-marked').textContent()).toContain('zk.create');
+    const steps = (await results.getByRole('list', { name: 'What happened' }).boundingBox())!;
+    expect(steps.y + steps.height).toBeLessThan(650);
+    expect(await accessibilityViolations(page)).toEqual([]);
+
+    await page.reload();
+    await press('Grade');
+    await results.getByText('The last failure still happens').waitFor();
+    await program.press('ControlOrMeta+a');
+    await page.keyboard.insertText(solutionOf('lock'));
+    await program.press('ControlOrMeta+Enter');
+    await results.getByText('The run that failed last time passes now').waitFor();
+    await press('Stop');
+    expect(problems).toEqual([]);
+  });
+
   test("after a reload, lab 6 still gets an edit, and a notice names what it can't get", RELOADS, async () => {
     const page = await open('#labs=find');
     await page.getByRole('button', { name: 'Run', exact: true }).click();

@@ -91,7 +91,7 @@ test("a failing run's replay says whose code it runs, and that it's a copy", asy
   );
 
   const { out } = await zablab(['run', file]);
-  expect(out).toMatch(/passes without your code \(vote@/);
+  expect(out).toMatch(/passes without your voteBeats/);
   expect(out).toContain('the code that is saved in the scenario');
 
   const withoutCode = await zablab(['run', file, '--bug', 'none', '--until', '1ms']);

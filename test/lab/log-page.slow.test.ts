@@ -35,7 +35,9 @@ test(
   async () => {
     const points = repeats(100, 15);
     expect(await graded(REFERENCE, 2)).toMatchObject({ points, of: points });
-    expect((await graded(STARTER)).marks[0]?.story).toMatch(/s1 receives .* from c\d[^]* rejects/);
+    const [starter] = (await graded(STARTER)).marks;
+    expect(starter?.story).toMatch(/s1 receives .* from c\d[^]* rejects/);
+    expect(starter?.storySteps?.at(-1)).toMatchObject({ role: 'failure', isFolded: false, place: { file: 'log.ts' } });
     const endless = STARTER.replace('refuse(request);', 'for (;;);');
     expect((await graded(endless)).marks[0]?.why.join(' ')).toContain('infinite loop');
     expect((await graded('const')).marks).toMatchObject([{ title: 'the file loads', points: 0 }]);

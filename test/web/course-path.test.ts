@@ -120,6 +120,23 @@ test('the scores and the place that 0.9.0 stored still open', () => {
   expect(tab.readProgress().next?.id).toBe('lessons/05-two-crowns');
 });
 
+test('the last failures that 0.13.0 stored still open, and a new one counts even if storage is full', () => {
+  const browser = simulateBrowser(JSON.parse(readFileSync('test/kept/lab-storage-0.13.0.json', 'utf8')));
+  const tab = browser.openTab();
+  expect([tab.readLastFailure('vote')?.title, tab.readFailedSeed('log', 3)]).toEqual(['public-2-a-tie.yaml', 7]);
+
+  tab.saveFailedSeed('log', 4, 8);
+  expect([3, 4].map((step) => browser.openTab().readFailedSeed('log', step))).toEqual([7, 8]);
+
+  browser.isFull = true;
+  tab.saveLastFailure('vote', null);
+  expect(tab.readLastFailure('vote')).toBeNull();
+});
+
+test.for(['{', 'null', '{"title":1}'])('a damaged last failure, %s, is ignored', (stored) => {
+  expect(simulateBrowser({ 'zablab-last-failure-vote': stored }).openTab().readLastFailure('vote')).toBeNull();
+});
+
 test("only places in the lab's files become links, and no text is lost", () => {
   const text = 'sync.ts:34:5: failed (shop.ts:7) at async.ts:1, s1:2181';
   const parts = splitAtPlaces(text, ['sync.ts', 'shop.ts']);

@@ -7,13 +7,15 @@ import { taskForLab } from '../../src/lab/directory/load.ts';
 import { runAndLocateFailure } from '../../src/lab/failure-event.ts';
 import { scenarioForBugAnswer } from '../../src/lab/find-lab.ts';
 import { indexOfFirstMistake } from '../../src/lab/first-mistake.ts';
+import type { GradedItem } from '../../src/lab/grade.ts';
 import { LAB_BUGS } from '../../src/lab/bugs.ts';
 import { starterFileName, submissionFileName } from '../../src/lab/lab.ts';
 import { gradeInSandbox, previewGrade, type LabTask } from '../../src/lab/sandbox/grade-task.ts';
 import { sealBug } from '../../src/lab/sealed-bug.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
-import { nameMistake } from '../../web/pages/labs/test-names.ts';
+import { listShownFailures } from '../../web/pages/labs/shown-failures.ts';
+import { nameMistake, nameRetry } from '../../web/pages/labs/test-names.ts';
 import { pictureMoment } from '../../web/worker/jobs/picture-moment.ts';
 import { loadSandboxIfNeeded } from '../../web/worker/load-sandbox.ts';
 import { solutionOf } from '../lab/solutions.ts';
@@ -55,6 +57,23 @@ test(
 
 test("correct code and a file that doesn't load have no early failure", async () => {
   for (const source of [solutionOf('order'), 'const']) expect(await previewGrade({ ...starterTask('order'), source })).toBeNull();
+});
+
+test('a failure that still happens opens the report, even beside full marks, and no run is shown twice', () => {
+  const failed = (name: string): GradedItem => ({ title: name, points: 0, of: 1, why: [], scenario: `name: ${name}` });
+  const passed = { ...failed('a'), points: 1, scenario: null };
+  const origins = (retried: GradedItem, final: GradedItem): string[] =>
+    listShownFailures({ name: 'vote', source: '', preview: null, retried, marks: [final] }).map(({ origin }) => origin);
+
+  expect(origins(failed('a'), passed)).toEqual(['retry']);
+  expect(origins(failed('a'), failed('a'))).toEqual(['retry']);
+  expect(origins(failed('a'), failed('b'))).toEqual(['retry', 'grade']);
+  expect(origins(passed, failed('b'))).toEqual(['grade']);
+});
+
+test("lab 4 leaves a practice run's name to its reasons", () => {
+  const mark = { title: '1 of 2 practice runs passed', points: 0, of: 1, why: [], scenario: 'name: A long pause' };
+  expect(['lock', 'vote'].map((id) => nameRetry(requireLab(id, 'test'), mark).name)).toEqual(['A practice run fails', 'A long pause']);
 });
 
 test("lab 6 says that a bug isn't triggered, and keeps the exported title", async () => {

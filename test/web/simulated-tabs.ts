@@ -7,6 +7,7 @@ import * as click from '../../src/scenario/click.ts';
 import * as createStore from '../../web/browser/create-store.ts';
 import type * as Course from '../../web/store/course.ts';
 import type * as Scores from '../../web/store/lab-scores.ts';
+import type * as Failures from '../../web/store/last-failures.ts';
 import type * as Programs from '../../web/store/saved-program.ts';
 import type * as Works from '../../web/store/saved-work.ts';
 import type * as SiteCourse from '../../web/store/site-course.ts';
@@ -22,7 +23,9 @@ interface StorageEvent {
   readonly newValue: string | null;
 }
 
-export interface SimulatedTab extends Readonly<typeof Programs & typeof Works & typeof Course & typeof SiteCourse & typeof Scores> {
+export interface SimulatedTab extends Readonly<
+  typeof Programs & typeof Works & typeof Course & typeof SiteCourse & typeof Scores & typeof Failures
+> {
   /** Its sessionStorage, which a reloaded or duplicated tab starts with. */
   readonly session: Values;
   /** A tab in the background may hear of other tabs' writes late. */
@@ -67,7 +70,16 @@ export function simulateBrowser(stored: Values = {}): SimulatedBrowser {
       removeEventListener: () => {},
       Date: clock,
     });
-    const names = ['saved-work', 'saved-draft', 'saved-program', 'released-programs', 'course', 'site-course', 'lab-scores'];
+    const names = [
+      'saved-work',
+      'saved-draft',
+      'saved-program',
+      'released-programs',
+      'course',
+      'site-course',
+      'lab-scores',
+      'last-failures',
+    ];
     const page = Object.assign({}, ...names.map((name) => load(`web/store/${name}.ts`)));
     page.followStorage(page.keepReplacedDraft);
     page.migrateReleasedPrograms();

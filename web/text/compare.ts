@@ -6,7 +6,7 @@ import type { DivergenceHeadline } from '../../src/view/compare/headline.ts';
 import { shortTimeText } from '../../src/text/time.ts';
 import type { BranchViewModel, RunInfo } from '../protocol/protocol.ts';
 import { branchTitle } from './branches.ts';
-import { CHANGE_RUN_TEXT } from './run-bar.ts';
+import { CHANGE_RUN_TEXT, LAB_RUN_TEXT } from './run-bar.ts';
 import { invariantLabel } from '../../src/properties/names.ts';
 
 /** An action that only one of two branches has. */
@@ -27,7 +27,7 @@ export const COMPARE_TEXT = {
   title: 'Compare',
   close: 'Close',
   choose: 'Compare with',
-  theFix: 'The fix',
+  theFix: (isStudents: boolean): string => (isStudents ? LAB_RUN_TEXT.withFix : 'The fix'),
   nextSeed: 'Another seed',
   withBug: 'A known bug',
   oneRun: "There's only one run so far",
@@ -37,9 +37,9 @@ export const COMPARE_TEXT = {
   severalActions: 'These runs differ in several actions',
   equal: 'The runs are identical so far',
   sealed: 'This bug is sealed until it makes your run violate an invariant',
-  same: ({ at, event, rule }: DivergenceHeadline, areBothBuggy: boolean): string =>
-    `${areBothBuggy ? 'Both runs have the bug and are' : 'The runs are'} identical until ${shortTimeText(at)} (event ${formatCount(event)}${rule === '' ? '' : `, rule ${rule}`}).`,
-  fixedLater: 'With the fix from here on',
+  same: ({ at, event, rule }: DivergenceHeadline, areBothBuggy: boolean, isStudents: boolean): string =>
+    `${areBothBuggy ? `Both runs ${isStudents ? 'use your code' : 'have the bug'} and are` : 'The runs are'} identical until ${shortTimeText(at)} (event ${formatCount(event)}${rule === '' ? '' : `, rule ${rule}`}).`,
+  fixedLater: (isStudents: boolean): string => `With ${isStudents ? LAB_RUN_TEXT.withFix : 'the fix'} from here on`,
   toDecisive: 'Show the decisive difference',
   toFirst: 'Show the first difference',
   held: 'No violations so far',
@@ -121,6 +121,7 @@ export function comparedRunTitles(
 /** The user's own change may well be no bug. */
 function bugAndFixTitles(run: RunInfo | null): readonly [string, string] {
   if (typeof run?.change === 'string') return [CHANGE_RUN_TEXT.withBug, CHANGE_RUN_TEXT.withFix];
+  if (run?.studentCode !== undefined) return [`With ${run.studentCode}`, `With ${LAB_RUN_TEXT.withFix}`];
   return run?.bugs.length === 1 ? ['With the bug', 'With the fix'] : ['With the bugs', 'With the fixes'];
 }
 

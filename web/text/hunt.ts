@@ -8,6 +8,8 @@ import type { HuntCounterexample } from '../../src/search/hunt/hunt-state.ts';
 import type { RefinementProgress } from '../../src/search/hunt/refine.ts';
 import { invariantLabel } from '../../src/properties/names.ts';
 import { assumedReleaseSuffix } from '../../src/mutations/releases.ts';
+import { contrastLabels } from '../../src/text/decisive-step.ts';
+import type { BugFixContrast } from '../../src/explain/steps/explanation.ts';
 
 export const STRATEGY_TEXT: Readonly<Record<StrategyName, string>> = {
   thorough: 'Thorough: varied, lasting, walks',
@@ -149,7 +151,10 @@ export const HUNT_TEXT = {
   causedBy: 'Caused by',
   togetherWith: 'Together with',
   explaining: 'Working out the steps…',
-  contrast: (bug: string, fix: string): string => `Bug: ${bug}. Fix: ${fix}.`,
+  contrast: ({ bug, fix }: BugFixContrast, studentCode: string | undefined): string => {
+    const labels = contrastLabels(studentCode);
+    return `${labels.bug}: ${bug.join(', ')}. ${labels.fix}: ${fix.join(', ')}.`;
+  },
   open: { violation: 'Open at the violation', editor: 'Open in the editor', comparison: 'Compare the runs' },
   opening: 'Opening…',
   consequence: (subject: string, text: string): string => `Then ${subject} ${text}`,

@@ -40,6 +40,8 @@ export const LABS_TEXT = {
   drawing: 'Drawing the run…',
   noPicture: (why: string): string => `Zablab couldn’t draw this run: ${why}`,
   whatHappened: 'What happened',
+  showStep: (number: number): string => `Select step ${number}`,
+  startHere: 'Start here',
 } as const;
 
 export const LAB_EDIT_TEXT = {

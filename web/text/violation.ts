@@ -7,10 +7,10 @@ export const VIOLATION_TEXT = {
   brokenInvariant: 'Broken rule:',
   breaksRule: (server: string): string => `${server} breaks a rule of Zab.`,
   bug: 'Bug',
-  fix: 'Fix',
   ending: 'The bug and its fix',
   replay: 'Replay from step 1',
   compare: 'Compare with the fix',
+  compareStudents: 'Compare with ZooKeeper’s',
   anomalies: "ZooKeeper may not be at fault, because this run does something that TCP can't do:",
 } as const;
 

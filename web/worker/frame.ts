@@ -34,6 +34,7 @@ import { activeBranch, isAtHead, isStuck, eventCount, type Session } from './ses
 import { invariantReports } from './invariant-reports.ts';
 import { runsPrograms } from '../../src/scenario/programs/client-programs.ts';
 import { harmedPathsAt } from '../../src/explain/steps/callouts.ts';
+import { nameStudentCode } from '../../src/text/student-code.ts';
 
 export function frameAt(session: Session, request: FrameRequest): Frame {
   return buildFrame(frameInputAtCursor(session), request);
@@ -166,13 +167,15 @@ function recordedInfo({ head, inputs }: RecordedSession): RecordingInfo {
 }
 
 /** A branch without a release's bugs names those of the first branch, so that it can get them back. */
-function bugsOf(session: Session): Pick<RunInfo, 'bugs' | 'release' | 'change'> {
+function bugsOf(session: Session): Pick<RunInfo, 'bugs' | 'release' | 'change' | 'studentCode'> {
   const { run } = activeBranch(session);
   const own = (run.scenario.document.mutations ?? []).flatMap((name) => findMutation(name) ?? []);
   const preset = run.preset === 'fixed' ? (session.branches[0]?.run ?? run).preset : run.preset;
   const ofPreset = own.length > 0 ? [] : (presetMutations(preset) ?? []);
   const release = ofPreset.length === 0 ? '' : preset;
-  return { bugs: [...own, ...ofPreset].map(({ id }) => id), release, change: own[0]?.change ?? null };
+  const bugs = [...own, ...ofPreset].map(({ id }) => id);
+  const studentCode = nameStudentCode(bugs);
+  return { bugs, release, change: own[0]?.change ?? null, ...(studentCode !== null && { studentCode }) };
 }
 
 function beatInfo(beat: LessonBeat, draw: readonly StageDetail[], figure: StepFigure, clients: readonly string[]): BeatInfo {

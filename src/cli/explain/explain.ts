@@ -18,7 +18,7 @@ import { InputError } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { runToCompletion, violationToExplain } from '../../explain/run-in-slices.ts';
 import { openRun, runToEnd, type Run, type RunOptions } from '../../simulation/run-scenario.ts';
-import { BUG_AND_FIX, DIFFERENCE_TEXT, PREVENTION_TEXT, WITH_AND_WITHOUT, type SideNames } from '../../text/explain.ts';
+import { BUG_AND_FIX, DIFFERENCE_TEXT, PREVENTION_TEXT, studentSides, WITH_AND_WITHOUT, type SideNames } from '../../text/explain.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { formatBuildComparison } from './against/output.ts';
@@ -39,6 +39,7 @@ import { explainWithReplays } from '../../explain/explain-violation.ts';
 import { watchCommand } from '../io/watch-command.ts';
 import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 import { explainProgramFailure } from '../../explain/program-failure.ts';
+import { nameStudentCode } from '../../text/student-code.ts';
 
 export interface ExplainFlags extends Pick<RunFlags, 'seed' | 'set' | 'program' | 'preset' | 'mutate'>, OutputFlags {
   readonly against?: string;
@@ -142,7 +143,9 @@ function analyze(
   // Where the runs first differ seldom has to do with a failed line.
   if (isLineOnly && level === 'outcome' && flags.json !== true) return nothing;
   const fix = fixBugs(scenario, options, causes);
-  const sides = hasOwnChange && explanation === null ? WITH_AND_WITHOUT : BUG_AND_FIX;
+  const studentCode = nameStudentCode(mutations.map(({ id }) => id));
+  const otherSides = hasOwnChange && explanation === null ? WITH_AND_WITHOUT : BUG_AND_FIX;
+  const sides = studentCode === null ? otherSides : studentSides(studentCode);
   const analysis = analyzeAgainstFix(scenario, options, fix, level, sides);
   if (isLineOnly) return { ...analysis, text: `\n${analysis.text}` };
   return explanation === null ? withClientDifference(analysis, scenario, options, fix, sides) : analysis;
@@ -219,7 +222,7 @@ function formatPrevention({ faults, message }: PreventingChanges, hasNamedFaults
 
 function analyzeAgainstFix(scenario: Scenario, options: RunOptions, fix: Fix, level: DifferenceLevel, sides: SideNames): Analysis {
   const difference = reportOf(findFirstDifference(scenario, options, fix.options));
-  if (difference === null) return { found: {}, text: `${DIFFERENCE_TEXT.none}\n`, isUseful: false };
+  if (difference === null) return { found: {}, text: `${sides.identical}\n`, isUseful: false };
   const decisive = reportOf(differenceAtDecisiveEvent(scenario, options, fix));
   const advice = level === 'detail' ? '' : `${DIFFERENCE_TEXT.more}\n`;
 

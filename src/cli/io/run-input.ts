@@ -16,6 +16,7 @@ import { readScenarioOrExperiment, type ScenarioInput } from './scenario-input.t
 import { selectSetting } from './variables.ts';
 import type { Terminal } from './terminal.ts';
 import { PROGRAM_FLAGS, withoutExpectedViolation, withProgramFile } from './corrected-program.ts';
+import { tellWhichCodeRuns } from './student-file.ts';
 
 export interface RunInput {
   readonly scenario: Scenario;
@@ -41,6 +42,7 @@ export function parseRunInput(input: ScenarioInput, flags: RunFlags, terminal: T
   const { scenario, options, session } = parseScenarioOrRecording(text, file);
   PROGRAM_FLAGS.set(scenario, program);
   const overrides = parseRunOptions(flags, link);
+  tellWhichCodeRuns(input, flags, terminal);
   if (overrides.mutations === undefined) warnIfBugCodeChanged(scenario, terminal);
   // Actions from the options are added to the recorded ones.
   const entries: RunOptions['entries'] = (ensemble) => [options, overrides].flatMap((each) => each.entries?.(ensemble) ?? []);

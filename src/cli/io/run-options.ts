@@ -137,15 +137,19 @@ export function reproduceCommand(run: Run, named: string): string {
     ...(PROGRAM_FLAGS.get(scenario) ?? []).map((file) => `--program ${shellQuote(file)}`),
     `--seed ${shellQuote(seed)}`,
     `--preset ${shellQuote(preset)}`,
-    ...(own.length > 0
-      ? own.map(({ id, file }) => `--bug ${shellQuote(file ?? id)}`)
-      : scenario.document.mutations === undefined
-        ? []
-        : ['--bug none']),
+    ...formatBugFlags(own, scenario),
     ...(mode === 'fine' && scenario.document.mode === undefined ? [] : [`--mode ${mode}`]),
     ...(check.join() === ofFile.join() ? [] : check.length === 0 ? ['--invariant none'] : check.map((id) => `--invariant ${id}`)),
     ...(untilUs === null || untilUs === scenario.document.until ? [] : [`--until ${formatDuration(untilUs)}`]),
   ].join(' ');
+}
+
+function formatBugFlags(own: Run['mutations'], { document }: Run['scenario']): string[] {
+  if (own.length === 0) return document.mutations === undefined ? [] : ['--bug none'];
+
+  // The scenario brings a student's code itself, under a name that changes with every edit.
+  const isStudentCode = own.every(({ id, studentExports }) => studentExports !== undefined && id === document.mutations?.join());
+  return isStudentCode ? [] : own.map(({ id, file }) => `--bug ${shellQuote(file ?? id)}`);
 }
 
 /** Returns the flags that repeat the values of a scenario's `options`, except for those that come from a variable. */

@@ -2,14 +2,19 @@
 import { customMutations } from '../../mutations/custom-mutations.ts';
 import { hasCode, locateCodeError } from '../../scenario/carried-code.ts';
 import { InputError } from '../../scenario/input-error.ts';
+import type { ScenarioInput } from './scenario-input.ts';
 import type { Terminal } from './terminal.ts';
 
 /** The scenario with code that each command has read last. That code may fail at any later time. */
 const latest = new WeakMap<Terminal, { readonly text: string; readonly file: string }>();
 
-export async function loadScenarioCode(text: string, file: string, terminal: Terminal): Promise<void> {
+export async function loadScenarioCode({ text, file, studentFile }: ScenarioInput, terminal: Terminal): Promise<void> {
   if (!hasCode(text)) return;
-  latest.set(terminal, { text, file });
+
+  // An error in a student's file already has its place.
+  if (studentFile === undefined) latest.set(terminal, { text, file });
+  else latest.delete(terminal);
+
   const { loadEmbeddedCode } = await import('../../lab/sandbox/embedded-code.ts');
   for (const warning of await loadEmbeddedCode(text, file)) terminal.err(`zablab: warning: ${describeInputError(warning, terminal)}\n`);
 }

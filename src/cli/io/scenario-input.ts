@@ -25,6 +25,7 @@ import { HUNT_FILE, isScenarioFile, scenariosIn } from './scenario-files.ts';
 import { loadScenarioCode } from './scenario-code.ts';
 import { withLinkedVersion } from '../../scenario/share/linked-version.ts';
 import { explainUnknownTicket } from '../../text/bugs/tickets.ts';
+import { applyStudentFile } from './student-file.ts';
 
 export interface ScenarioInput {
   /** File name for error messages. */
@@ -34,6 +35,8 @@ export interface ScenarioInput {
   readonly link: RunLink | null;
   /** Name of the built-in scenario, if the text is one. */
   readonly builtIn?: string;
+  /** Path of the student's file, if the text has that in place of the scenario's own code. */
+  readonly studentFile?: string;
 }
 
 export const SCENARIO_BYTES_MAX = 4_000_000;
@@ -57,14 +60,14 @@ export async function readScenarioInput(named: string, terminal: Terminal): Prom
 export async function readScenarioOrExperiment(named: string, terminal: Terminal): Promise<ScenarioInput> {
   const input = await readInput(named, terminal);
   latestInputs.set(terminal, input);
-  await loadScenarioCode(input.text, input.file, terminal);
+  await loadScenarioCode(input, terminal);
   await loadPrograms(input.text);
   return input;
 }
 
 async function readInput(named: string, terminal: Terminal): Promise<ScenarioInput> {
   if (named === '-') return { file: '<stdin>', text: decode(await terminal.readStdin(inputSizeLimit), '<stdin>'), link: null };
-  if (!isLink(named)) return { ...readFileOrBuiltIn(resolveHuntFolder(named)), link: null };
+  if (!isLink(named)) return applyStudentFile({ ...readFileOrBuiltIn(resolveHuntFolder(named)), link: null });
   const { link, isChanged } = await readLink(named);
   const { scenario } = link;
   if (isChanged) terminal.err('zablab: this link was truncated or edited after it was created\n');

@@ -9,7 +9,7 @@ import { VERSION } from '../../base/version.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { taskForLab } from '../../lab/directory/load.ts';
 import { maxGradingRuns, type Grade } from '../../lab/grade.ts';
-import { submissionFileName, isBugFindingLab, isProgramLab, starterFileName, type Lab } from '../../lab/lab.ts';
+import { submissionFileName, isBugFindingLab, isProgramLab, isSandboxedLab, starterFileName, type Lab } from '../../lab/lab.ts';
 import type { RerunFilter } from '../../lab/replicated-log/check-program.ts';
 import { LOG_LAB_STEPS } from '../../lab/replicated-log/steps.ts';
 import { findSimilarPairs } from '../../lab/similarity.ts';
@@ -19,7 +19,7 @@ import { InputError } from '../../scenario/input-error.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { assignBugs, readTeacherBugs, type AssignedBug } from './assign-bugs.ts';
 import { githubNotices, formatGradescopeResults, missingFileText, formatMoodleWorksheet } from './grade-exports.ts';
-import type { GradeJson, GradingReportJson } from './json.ts';
+import type { GradeJson, GradingReportJson, RetryJson } from './json.ts';
 import { describeRegrade, gradeKey, isReusable, readSavedGrade, type Regrade } from './saved-grades.ts';
 import {
   formatGradesCsv,
@@ -30,7 +30,7 @@ import {
   formatRegrades,
   formatWrittenAnswers,
 } from './report.ts';
-import { formatGrade, formatPoints, formatUngradedSubmission } from './student-report.ts';
+import { formatGrade, formatPoints, formatRetry, formatRetryReminder, formatUngradedSubmission } from './student-report.ts';
 import { EXPORT_FLAGS, selectSubmissions } from './select-submissions.ts';
 import { listGuessedEntries } from './guessed-entries.ts';
 import { fileStem, originalFileName } from './student-names.ts';
@@ -44,6 +44,10 @@ import { isDetailed, printResult, type OutputFlags } from '../io/printer.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { findPublishedCopies } from './published.ts';
 import { stepLines } from '../../explain/explanation-text.ts';
+import { isPassed } from '../../lab/first-mistake.ts';
+import { openPracticeRuns, planRetry, savePracticeRuns, type PracticeRuns } from './practice-runs.ts';
+import { LOG_LAB } from '../../lab/replicated-log/log-lab.ts';
+import { recordFailedSeed } from './last-failure-record.ts';
 
 export interface LabGradeFlags extends OutputFlags {
   readonly lab?: string;
@@ -88,6 +92,8 @@ interface Settings extends TraceFolder {
   readonly rerun: RerunFilter;
   /** Returns the bugs assigned to a student; null without a secret. */
   readonly bugsOf: (student: string) => readonly AssignedBug[] | null;
+  /** Null unless a student is testing their own code, with `--out`. */
+  readonly practice: PracticeRuns | null;
 }
 
 function parseGradeSettings(flags: LabGradeFlags, terminal: Terminal): Settings {
@@ -111,6 +117,7 @@ function parseGradeSettings(flags: LabGradeFlags, terminal: Terminal): Settings 
     traces: flags.out ?? null,
     around: flags.with ?? '',
     bugsOf: (student) => (secret === undefined ? null : assignBugs(student, secret, own)),
+    practice: null,
   };
 }
 
@@ -161,7 +168,10 @@ export async function labGradeCommand(folder: string, flags: LabGradeFlags, term
   const { labs, submitted, missing, skipped, unclear } = selectSubmissions(folder, flags, studentDepth);
   // Only lab 7 has to run again for its details.
   const needsEveryEvent = isDetailed(flags) && submitted.some(({ lab }) => isProgramLab(lab));
-  const settings = { ...given, ...parseRerunSettings(flags, needsEveryEvent) };
+  const rerunSettings = parseRerunSettings(flags, needsEveryEvent);
+  const own = folder === '.' && submitted.length === 1 && flags.secret === undefined ? submitted[0] : undefined;
+  const practice = own === undefined ? null : openPractice(own, flags, rerunSettings.isRerun, terminal);
+  const settings = { ...given, ...rerunSettings, practice };
   assertStepsExist(labs, settings.steps ?? []);
   if (flags.out !== undefined) ensureWritableDirectory('--out', flags.out);
   for (const flag of EXPORT_FLAGS) if (flags[flag] !== undefined) assertWritableFile(`--${flag}`, flags[flag]);
@@ -169,9 +179,11 @@ export async function labGradeCommand(folder: string, flags: LabGradeFlags, term
   const token = flags.github === true && flags.json !== true ? randomUUID() : null;
   if (token !== null) terminal.out(`::stop-commands::${token}\n`);
   if (submitted.length === 0 && flags.json !== true) for (const { found } of missing) terminal.out(`${missingFileText(found, labs)}\n`);
-  const { submissions, notJudged: notGraded, regraded, isComplete } = await gradeAll(submitted, settings, terminal);
-  // A student's own `npm test` shouldn't accuse them.
-  const isPractice = folder === '.' && submitted.length === 1 && flags.secret === undefined;
+  const tellRetry: RetryListener = (lab, retry) => {
+    if (flags.json !== true && flags.quiet !== true) terminal.out(formatRetry(lab, retry, terminal));
+  };
+  const { submissions, notJudged: notGraded, regraded, retry, isComplete } = await gradeAll(submitted, settings, tellRetry, terminal);
+  const runs = submissions.map((grade) => keepRuns(settings, grade, retry));
   const json: GradingReportJson = {
     formatVersion: 1,
     submissions,
@@ -180,8 +192,10 @@ export async function labGradeCommand(folder: string, flags: LabGradeFlags, term
     skipped,
     unclear,
     alike: findSimilarSubmissions(submitted),
-    published: isPractice ? [] : findPublishedCopies(submitted),
+    // A student's own `npm test` shouldn't accuse them.
+    published: own === undefined ? findPublishedCopies(submitted) : [],
     regraded,
+    ...(retry !== null && { retry }),
     complete: isComplete,
   };
   const isFull = isComplete && submissions.every(hasFullPoints);
@@ -192,30 +206,52 @@ export async function labGradeCommand(folder: string, flags: LabGradeFlags, term
   if (flags.moodle !== undefined) writeOutputFile('--moodle', flags.moodle, formatMoodleWorksheet(json, labs, new Date()));
   if (flags.words !== undefined) writeOutputFile('--words', flags.words, formatWrittenAnswers(json, settings.bugsOf));
   for (const { file, why } of skipped) terminal.err(`${escapeControlChars(`Skipping ${file}, because ${why}.`)}\n`);
-  printResult(terminal, flags, { json, answer: formatGrades(json, settings, flags, terminal) + formatRegrades(json) });
+  printResult(terminal, flags, { json, answer: formatGrades(json, runs, settings, flags, terminal) + formatRegrades(json) });
   for (const entry of unclear) terminal.err(`Warning: ${describeUnclearEntry(entry)}\n`);
   if (token !== null) terminal.data(`::${token}::\n${githubNotices(json, labs)}`);
   if (!isComplete) return EXIT_CODE.interrupted;
   return missing.length + notGraded.length + guessed.length === 0 && isFull ? EXIT_CODE.ok : EXIT_CODE.failed;
 }
 
+function openPractice(own: StudentFile, { out, seed }: LabGradeFlags, isRerun: boolean, terminal: Terminal): PracticeRuns | null {
+  // A single step of lab 7 is still a test, but a single seed is a retry already.
+  const isTest = isProgramLab(own.lab) ? seed === undefined : isSandboxedLab(own.lab) && !isRerun;
+  return isTest && out !== undefined ? openPracticeRuns(out, own, terminal) : null;
+}
+
+/** Returns the file of the failed run for each graded item, after saving what a student's next test needs. */
+function keepRuns(settings: Settings, grade: GradeJson, retry: RetryJson | null): (string | null)[] {
+  const { practice } = settings;
+  if (practice === null) return runFiles(settings, grade);
+  if (grade.lab !== LOG_LAB.id) return savePracticeRuns(practice, grade, (mark) => runFile(settings, grade, mark), retry);
+
+  recordFailedSeed(practice.record, grade, retry);
+  return runFiles(settings, grade);
+}
+
 const hasFullPoints = ({ points, of }: GradeJson): boolean => points === of;
 
 async function earnFullPoints(files: readonly StudentFile[], settings: Settings, terminal: Terminal): Promise<boolean> {
-  const { submissions } = await gradeAll(files, { ...settings, out: null, traces: null }, terminal);
+  const { submissions } = await gradeAll(files, { ...settings, out: null, traces: null, practice: null }, () => {}, terminal);
   return submissions.filter(hasFullPoints).length === files.length;
 }
 
 /** Opens with the summary of a class. One student's report opens with its points, which are all that `--quiet` keeps of it. */
-function formatGrades(report: GradingReportJson, settings: Settings, flags: OutputFlags, terminal: Terminal): string {
+function formatGrades(
+  report: GradingReportJson,
+  runs: readonly (readonly (string | null)[])[],
+  settings: Settings,
+  flags: OutputFlags,
+  terminal: Terminal,
+): string {
   const isQuiet = flags.quiet === true;
-  const { submissions, notJudged, missing } = report;
+  const { submissions, notJudged, missing, retry = null } = report;
   const isClass = new Set([...submissions, ...notJudged, ...missing].map(({ student }) => student)).size > 1 || !report.complete;
   const summary = formatGradingSummary(report);
-  const grades = submissions.map((grade) =>
+  const grades = submissions.map((grade, i) =>
     isQuiet
-      ? formatPoints(grade, isClass, terminal)
-      : formatGrade(grade, runFiles(settings, grade), { isClass, isDetailed: isDetailed(flags) }, terminal) +
+      ? formatPoints(grade, isClass, terminal) + formatRetryReminder(retry, terminal)
+      : formatGrade(grade, runs[i] ?? [], { isClass, isDetailed: isDetailed(flags), retry }, terminal) +
         formatTraceInstructions(settings, grade),
   );
   // The summary already lists the submissions that weren't graded.
@@ -244,6 +280,7 @@ interface GradingResults {
   readonly submissions: GradeJson[];
   readonly notJudged: UngradedSubmission[];
   readonly regraded: Regrade[];
+  readonly retry: RetryJson | null;
   readonly isComplete: boolean;
 }
 
@@ -252,19 +289,30 @@ interface GradedSubmission {
   readonly regrade: Regrade | null;
 }
 
+type RetryListener = (lab: string, retry: RetryJson) => void;
+
 type UngradedSubmission = GradingReportJson['notJudged'][number];
 
 /** Grades all submissions. Results are in the order of the students, regardless of which finishes first. */
-async function gradeAll(submitted: readonly StudentFile[], settings: Settings, terminal: Terminal): Promise<GradingResults> {
+async function gradeAll(
+  submitted: readonly StudentFile[],
+  settings: Settings,
+  onRetry: RetryListener,
+  terminal: Terminal,
+): Promise<GradingResults> {
   // With a queue, all submissions are submitted at once.
   const jobs = settings.queue === null ? Math.min(settings.jobs, submitted.length) : submitted.length;
   let isInterrupted = false;
+  let retry: RetryJson | null = null;
   const progress = makeProgressLine(terminal);
   const graders = await gradersFor(submitted, settings, terminal);
   const grades = new Map<StudentFile, GradedSubmission | UngradedSubmission>();
   const waiting = [...submitted];
   const work = async (): Promise<void> => {
     for (let next = waiting.shift(); next !== undefined && !isInterrupted; next = waiting.shift()) {
+      retry = await retryLastFailure(next, settings, graders);
+      if (retry !== null) onRetry(next.lab.id, retry);
+
       const grade = await gradeOne(next, settings, graders, (runs, most) => {
         if (jobs === 1) progress.show(() => `${runs} of ${most} runs`);
       });
@@ -288,6 +336,7 @@ async function gradeAll(submitted: readonly StudentFile[], settings: Settings, t
     submissions: done.flatMap((each) => ('why' in each ? [] : [each.grade])),
     regraded: done.flatMap((each) => ('why' in each ? [] : (each.regrade ?? []))),
     notJudged: done.flatMap((each) => ('why' in each ? [each] : [])),
+    retry,
     isComplete: grades.size === submitted.length,
   };
 }
@@ -299,15 +348,10 @@ async function gradersFor(submitted: readonly StudentFile[], { queue, limitMs }:
   return openGradeQueue(queue, limitMs, labs, terminal);
 }
 
-async function gradeOne(
-  { lab, student, file, source, helpers }: StudentFile,
-  settings: Settings,
-  graders: GraderPool,
-  onRuns: (runs: number, most: number) => void,
-): Promise<GradedSubmission | UngradedSubmission> {
-  const { secret, seeds, out, rerun, steps } = settings;
+function makeTask({ lab, student, file, source, helpers }: StudentFile, settings: Settings): LabTask {
+  const { secret, seeds, rerun, steps } = settings;
   const bugs = isBugFindingLab(lab) ? settings.bugsOf(student) : null;
-  const task: LabTask = {
+  return {
     ...taskForLab(lab),
     source,
     file: isProgramLab(lab)
@@ -324,6 +368,31 @@ async function gradeOne(
     rerun,
     ...(bugs === null ? {} : { bugs: bugs.map(({ sealed }) => sealed) }),
   };
+}
+
+/** Returns null if there's no last failure, or if it couldn't be tried. In that case, the grade says why. */
+async function retryLastFailure(submission: StudentFile, settings: Settings, graders: GraderPool): Promise<RetryJson | null> {
+  const { practice } = settings;
+  if (practice === null) return null;
+
+  const task = makeTask(submission, settings);
+  const plan = planRetry(practice, labOfTask(task));
+  if (plan === null) return null;
+
+  const result = await graders.grade({ ...task, ...plan }, () => {});
+  const [mark] = 'grade' in result && result.grade.isUnrunnable !== true ? result.grade.marks : [];
+  return mark === undefined ? null : { file: practice.lastFailure?.file ?? null, passed: isPassed(mark), mark: await markJson(mark) };
+}
+
+async function gradeOne(
+  submission: StudentFile,
+  settings: Settings,
+  graders: GraderPool,
+  onRuns: (runs: number, most: number) => void,
+): Promise<GradedSubmission | UngradedSubmission> {
+  const { lab, student, file } = submission;
+  const { seeds, out } = settings;
+  const task = makeTask(submission, settings);
   const record = out === null ? null : join(out, `${fileStem({ student, lab: lab.id })}.json`);
   const earlier = record === null ? null : readSavedGrade(record);
   if (earlier !== null && isReusable(earlier, task)) return { grade: { ...earlier, student, file }, regrade: null };
@@ -345,14 +414,18 @@ async function gradeOne(
   };
   if (isProgramLab(lab)) saveTraces(settings, grade, marks);
   if (record !== null) {
-    marks.forEach(({ scenario, diagram }, i) => {
-      const run = scenario ?? diagram;
-      if (run !== undefined) writeOutputFile('--out', runFile(settings, grade, i), run);
-      else rmSync(runFile(settings, grade, i), { force: true });
-    });
+    if (settings.practice === null || isProgramLab(lab)) saveRuns(settings, grade, marks);
     writeOutputFile('--out', record, `${JSON.stringify(grade, null, 1)}\n`);
   }
   return { grade, regrade: earlier && describeRegrade(earlier, grade, task) };
+}
+
+function saveRuns(settings: Settings, grade: GradeJson, marks: Grade['marks']): void {
+  marks.forEach(({ scenario, diagram }, i) => {
+    const run = scenario ?? diagram;
+    if (run !== undefined) writeOutputFile('--out', runFile(settings, grade, i), run);
+    else rmSync(runFile(settings, grade, i), { force: true });
+  });
 }
 
 /** Converts one graded item to JSON. The diagram of its run is omitted, because it is written to a separate file. */

@@ -54,6 +54,14 @@ export const gradeJson = z.strictObject({
   version: z.string().optional(),
 });
 
+const retry = z.strictObject({
+  /** The failure's scenario. Once it has passed, the grade may save another run under that name. Null in lab 7. */
+  file: z.string().nullable(),
+  passed: z.boolean(),
+  /** What happened in the run. Its points don't count. */
+  mark,
+});
+
 export const gradingReportJson = z.strictObject({
   formatVersion: z.literal(1),
   submissions: z.array(gradeJson),
@@ -73,9 +81,12 @@ export const gradingReportJson = z.strictObject({
   regraded: z
     .array(z.strictObject({ lab: z.string(), student: z.string(), before: z.int(), after: z.int(), isSameInput: z.boolean() }))
     .default([]),
+  /** The result of the last failure's run with the latest code. Only a student's own test has one. */
+  retry: retry.optional(),
   /** False when Ctrl-C ended the grading early. */
   complete: z.boolean(),
 });
 
 export type GradeJson = z.infer<typeof gradeJson>;
+export type RetryJson = z.infer<typeof retry>;
 export type GradingReportJson = z.infer<typeof gradingReportJson>;

@@ -29,6 +29,8 @@ import { stripTypes } from '../../library/sandbox/strip-types.ts';
 import { assertNeedsWork } from '../../lab/application/check.ts';
 import { isLabSource, renameStarter } from '../../lab/application/files.ts';
 import { loadPrograms } from '../../library/sandbox/load-programs.ts';
+import { nameStudentFile } from '../../lab/student-file.ts';
+import { isScenarioFile } from '../io/scenario-files.ts';
 
 const SANDBOX_TYPES = `/** The sandbox has no globals except this one. The report shows what the failing call printed. */
 declare const console: Record<'log' | 'info' | 'warn' | 'error' | 'debug', (...values: unknown[]) => void>;
@@ -92,7 +94,12 @@ export async function startLab(
 /** The public scenarios, and any programs that they need. Grading uses the lab's own copies. */
 function runnableFiles(lab: LoadedLab): LabFiles {
   const files = Object.entries(withoutHiddenFiles(lab)).filter(([name]) => name.startsWith('public-') || isLabSource(name));
-  return Object.fromEntries(files.map(([name, text]) => [name, isApplicationLab(lab) ? renameStarter(lab, text) : text]));
+  return Object.fromEntries(files.map(([name, text]) => [name, withStudentFileNamed(lab, name, text)]));
+}
+
+function withStudentFileNamed(lab: LoadedLab, name: string, text: string): string {
+  const renamed = isApplicationLab(lab) ? renameStarter(lab, text) : text;
+  return isSandboxedLab(lab) && isScenarioFile(name) ? nameStudentFile(renamed, submissionFileName(lab)) : renamed;
 }
 
 function toJavaScript(source: string): string {

@@ -6,7 +6,7 @@ import { withoutRepeatedErrors } from '../../lab/grade.ts';
 import { LOG_LAB } from '../../lab/replicated-log/log-lab.ts';
 import { LAB_TEXT } from '../../text/labs.ts';
 import type { Terminal } from '../io/terminal.ts';
-import type { GradeJson, GradingReportJson } from './json.ts';
+import type { GradeJson, GradingReportJson, RetryJson } from './json.ts';
 import { linkOf, quotePath } from './report.ts';
 
 type Item = GradeJson['marks'][number];
@@ -14,6 +14,8 @@ type Item = GradeJson['marks'][number];
 interface ReportStyle {
   readonly isClass: boolean;
   readonly isDetailed: boolean;
+  /** The retry that was printed before this grade. */
+  readonly retry: RetryJson | null;
 }
 
 const INDENT = ' '.repeat(11);
@@ -36,15 +38,44 @@ export function formatGrade(grade: GradeJson, files: readonly (string | null)[],
   });
 
   const mistake = items[first];
-  const points = formatPoints(grade, style.isClass, terminal);
+  const isRetried = mistake !== undefined && isRetriedRun(mistake, files[first], style.retry);
+  const points = formatPoints(grade, style.isClass, terminal) + (isRetried ? '' : formatRetryReminder(style.retry, terminal));
   if (mistake === undefined) return `${points}${list.join('')}\n`;
 
   const where = isFileRejected(marks) ? '' : ` (${escapeControlChars(mistake.title)})`;
   const heading = `  ${terminal.colors.bold(LAB_TEXT.fixFirst)}${where}:\n`;
-  const feedback = formatFeedback(mistake, isFolded ? mainReasons(mistake) : mistake.why, views[first], '    ');
+  const reasons = isFolded ? mainReasons(mistake) : mistake.why;
+  const feedback =
+    isRetried && isFolded
+      ? indentLines([...reasons, "That's the run above."], '    ')
+      : formatFeedback(mistake, reasons, views[first], '    ');
   const isMore = isFolded && marks.flatMap(({ why }) => why).length > mainReasons(mistake).length;
   const sections = [points + heading + feedback, list.join(''), indentLines(listAdvice(marks, files, isMore), '  ')];
   return sections.flatMap((section) => (section === '' ? [] : `${section.trimEnd()}\n\n`)).join('');
+}
+
+/** Formats what a student reads while the grade is still running. */
+export function formatRetry(lab: string, { file, passed, mark }: RetryJson, { colors }: Terminal): string {
+  if (passed) return `${LAB_TEXT.passesNow} Grading the rest…\n\n`;
+
+  // A single run of lab 7 isn't minimized, so its story is left to the grade.
+  const { story: _, ...brief } = mark;
+  const feedback = formatFeedback(brief, mainReasons(mark), file === null ? [] : [howToViewRun(lab, file)], '    ');
+  return `${colors.bold(LAB_TEXT.stillFails)}:\n${feedback}\nGrading the rest. Press Ctrl-C to stop.\n\n`;
+}
+
+/** A grade may not make that run again, so even full points don't mean that it passes. */
+export function formatRetryReminder(retry: RetryJson | null, { colors }: Terminal): string {
+  if (retry === null || retry.passed) return '';
+
+  const { file, mark } = retry;
+  const run = file ?? (mark.rerun === undefined ? mark.title : `--step ${mark.rerun.step} --seed ${mark.rerun.seed}`);
+  return `  ${colors.red(LAB_TEXT.stillFails)} (${escapeControlChars(run)}). Retrying it doesn't change the points.\n`;
+}
+
+function isRetriedRun({ rerun }: Item, file: string | null | undefined, retry: RetryJson | null): boolean {
+  if (retry === null || retry.passed) return false;
+  return retry.file === null ? rerun?.seed === retry.mark.rerun?.seed : file === retry.file;
 }
 
 function formatScore(item: Item, { colors }: Terminal): string {

@@ -17,6 +17,7 @@ import { makeBriefNarration } from './brief/brief-narration.ts';
 import { formatNarratedLine, type NarratedLine } from './narrated-line.ts';
 import { formatRunHeader } from './run-report.ts';
 import type { Terminal } from '../io/terminal.ts';
+import { contrastLines, describeDeed } from '../../text/decisive-step.ts';
 
 /** `brief` is what `zablab run` prints without `--level`. */
 export type NarratorLevel = NarrationLevel | 'brief';
@@ -101,16 +102,15 @@ function makeFullNarration(run: Run, level: NarrationLevel, reasonsOf: Reasons):
 
 /** Adds a line for the decision that causes the violation, before whatever that event did. */
 function withStrike(lines: readonly NarratedLine[], step: ExplanationStep, names: NameLookup): NarratedLine[] {
-  const { event, at, node, text: question, contrast, mistake = 'hits the bug' } = step;
-  const answers = contrast === null ? [] : [`Bug: ${contrast.bug.join(' → ')}`, `Fix: ${contrast.fix.join(' → ')}`];
+  const { event, at, node, text: question } = step;
   const strike: NarratedLine = {
     event,
     at,
     subject: node < 0 ? '' : names.node(node),
     note: null,
     isStrike: true,
-    text: node < 0 ? 'the bug takes effect' : mistake,
-    reasons: [question, ...answers].filter((reason) => reason !== ''),
+    text: describeDeed(step),
+    reasons: [question, ...contrastLines(step)].filter((reason) => reason !== ''),
   };
   return [...lines.filter((line) => line.event < event), strike, ...lines.filter((line) => line.event >= event)];
 }

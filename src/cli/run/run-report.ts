@@ -18,6 +18,8 @@ import { failsRun } from '../../simulation/outcome.ts';
 import { formatWarning } from '../../simulation/warnings/warning.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { groupFailures, summarizeFailure } from '../../text/failures.ts';
+import { latestInputOf } from '../io/scenario-input.ts';
+import { nameStudentCode } from '../../text/student-code.ts';
 
 export function formatRunHeader(run: Run, { colors, columns }: Terminal): string {
   const { name, about } = run.scenario.document;
@@ -36,7 +38,7 @@ export function formatRunSettings({ seed, preset, mutations, mode }: Run): strin
   const counted = ofPreset.length === 0 ? preset : `${preset} (${pluralize(ofPreset.length, 'bug')})`;
   const mutated =
     own.length > 0 ? `${own.length === 1 ? 'bug' : 'bugs'} ${own.join(', ')}` : ofPreset.length > 0 ? 'no other bugs' : 'no bugs';
-  return `seed ${escapeControlChars(seed)}, preset ${counted}, ${mutated}, ${mode} mode`;
+  return `seed ${escapeControlChars(seed)}, preset ${counted}, ${nameStudentCode(own) ?? mutated}, ${mode} mode`;
 }
 
 /** Everything that's known at the end, which follows the narration at either `--level`. */
@@ -92,7 +94,7 @@ export function formatRunAnswer(run: Run, played: ExecutedRun, known: ReleaseBug
     played.isComplete && played.result.violation === null ? describeEndState(findEndState(run.ensemble, run.monitor.checker)) : [];
   const lines = [
     ...state.map((text) => `At the end: ${escapeControlChars(text)}`),
-    ...(!played.result.ok && runsSavedCode(run) ? [SAVED_CODE_NOTICE] : []),
+    ...(!played.result.ok && runsSavedCode(run, terminal) ? [SAVED_CODE_NOTICE] : []),
     ...warnings.slice(0, WARNINGS_SHOWN).map(formatWarning),
     ...more,
   ];
@@ -100,8 +102,10 @@ export function formatRunAnswer(run: Run, played: ExecutedRun, known: ReleaseBug
   return answerText(run, played, known, terminal) + lines.map((line) => `  ${terminal.colors.yellow(line)}\n`).join('') + caveat;
 }
 
-/** A grade or a hunt saves a copy of the user's code with a run, and names it with its hash. */
-function runsSavedCode({ scenario, mutations }: Run): boolean {
+/** A grade or a hunt saves a copy of the user's code with a run, and names it with its hash. With a `studentFile`, that was said at the start. */
+function runsSavedCode({ scenario, mutations }: Run, terminal: Terminal): boolean {
+  if (scenario.document.studentFile !== undefined || latestInputOf(terminal)?.studentFile !== undefined) return false;
+
   const named = scenario.document.mutations ?? [];
   return mutations.some(({ id, code, isSealed }) => named.includes(id) && code !== undefined && isSealed !== true);
 }

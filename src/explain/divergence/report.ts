@@ -199,7 +199,7 @@ function detailLines(first: DifferenceReport, decisive: DifferenceReport | null,
     first.what === 'event' ? WORDS.event(first.event, time) : WORDS.state(first.event, time),
     ...(decisive === null
       ? []
-      : [decisive.event === first.event ? WORDS.decisiveToo : WORDS.decisive(decisive.event, shortTimeText(decisive.atUs))]),
+      : [decisive.event === first.event ? WORDS.decisiveToo(sides) : WORDS.decisive(decisive.event, shortTimeText(decisive.atUs), sides)]),
     ...decisionLines(decisive ?? first, sides),
     '',
   ];

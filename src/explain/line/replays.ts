@@ -18,6 +18,7 @@ import { listFailedLines, playToVerdict } from './failure.ts';
 import { findFaultVerdicts, type FaultVerdicts } from './fault-verdicts.ts';
 import type { LineFindings } from './history.ts';
 import { inquireIntoLine } from './line-inquiry.ts';
+import { nameStudentCode } from '../../text/student-code.ts';
 
 export interface LineReplays {
   readonly sentences: readonly string[];
@@ -149,7 +150,8 @@ function errorsIn({ mismatch }: LineFailure): string {
 function describeBugs({ preset, mutations }: Run, bugs: readonly string[], line: string): string {
   const isReleased = (presetMutations(preset) ?? []).filter(({ id }) => bugs.includes(id)).length === bugs.length;
   const named = `the ${bugs.length === 1 ? 'bug' : 'bugs'} ${joinFirstFew(bugs.map(markBugId))}${isReleased ? ` of ${preset}` : ''}`;
-  const subject = bugs.every((id) => customMutationRules(id).length > 0) ? `your code (${joinFirstFew(bugs)})` : named;
+  const isOwn = bugs.every((id) => customMutationRules(id).length > 0);
+  const subject = nameStudentCode(bugs) ?? (isOwn ? `your code (${joinFirstFew(bugs)})` : named);
   if (bugs.length === mutations.length) return `With this seed, ${line} passes without ${subject}.`;
   return `With this seed, ${line} passes with all fixes, and fails with only ${subject}.`;
 }

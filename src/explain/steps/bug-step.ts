@@ -11,6 +11,8 @@ import type { ViolationEvidence } from './evidence.ts';
 import type { BugFixContrast } from './explanation.ts';
 import { latestNote } from './history.ts';
 import { txnText } from './write-steps.ts';
+import { nameStudentCode } from '../../text/student-code.ts';
+import { describeDeed } from '../../text/decisive-step.ts';
 
 /** The event that causes the violation, and the decisions in it that the fix answers differently. `mine` is the bug's answer. */
 export interface DecisiveEvent {
@@ -54,6 +56,11 @@ export function bugStep(evidence: ViolationEvidence, { event, decisions, bugs }:
   const isServer = ensemble.servers.some(({ node }) => node === event.node);
   const mistake = decision === undefined || event.node < 0 ? null : describeMistake(bugs, decision.name);
   const callout = mistake === null ? 'Made the decision that causes the violation' : `Bug: ${mistake}`;
+  const studentCode = nameStudentCode(
+    bugs.map(({ id }) => id),
+    decision?.name,
+  );
+  const deed = describeDeed({ node: event.node, mistake, studentCode });
 
   return {
     kind: 'bug',
@@ -61,8 +68,9 @@ export function bugStep(evidence: ViolationEvidence, { event, decisions, bugs }:
     event: event.id,
     at: event.at,
     node: event.node,
-    title: event.node < 0 ? 'The bug takes effect' : `${moment.who} ${mistake ?? 'hits the bug'}`,
+    title: event.node < 0 ? deed : `${moment.who} ${deed}`,
     ...(mistake !== null && { mistake }),
+    ...(studentCode !== null && { studentCode }),
     sentences: first === undefined ? replySentences(evidence, event) : [first.question],
     contrast: answers === null || (plans !== null && !['Yes', 'No'].includes(first?.mine ?? '')) ? plans : answers,
     [isServer ? 'servers' : 'clients']: event.node < 0 ? [] : [event.node],

@@ -44,6 +44,8 @@ export interface ExplanationStep {
   readonly contrast: BugFixContrast | null;
   /** What a cataloged bug makes the step's node do, such as "saves its epoch before its log". */
   readonly mistake?: string;
+  /** The student's function that decided, such as "your voteBeats". */
+  readonly studentCode?: string;
   /** The line of a client's program that the step is about. */
   readonly place: SourceLine | null;
   /** The lines of the script that injected the step's faults, or made its request. */

@@ -124,8 +124,8 @@ function candidateToStep(candidate: StepCandidate, number: number, evidence: Vio
   const { kind, event, at, node, servers = [], clients = [], zxids = [], paths = [], callouts = [], contrast = null } = candidate;
   const title = escapeControlChars(capitalizeSentence(candidate.title, evidence));
   const text = escapeControlChars(candidate.sentences.join(' '));
-  const { place = null, actionEvents = [], mistake } = candidate;
+  const { place = null, actionEvents = [], mistake, studentCode } = candidate;
   const scriptLines = unique(actionEvents.flatMap((each) => evidence.scriptLines.get(each) ?? []));
   const step = { number, kind, event, at, title, text, node, servers, clients, zxids, paths, callouts, contrast, place, scriptLines };
-  return mistake === undefined ? step : { ...step, mistake };
+  return { ...step, ...(mistake !== undefined && { mistake }), ...(studentCode !== undefined && { studentCode }) };
 }

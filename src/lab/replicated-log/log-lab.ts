@@ -2,6 +2,7 @@
 import { assert } from '../../base/assert.ts';
 import type { Grade, GradedItem } from '../grade.ts';
 import type { ProgramLab } from '../lab.ts';
+import { listStorySteps } from '../listed-steps.ts';
 import { briefRows, formatRows } from '../trace/story/lines.ts';
 import { tellRun, type ToldRun } from '../trace/write.ts';
 import type { ProgramVerdict } from './check-program.ts';
@@ -24,7 +25,12 @@ export const LOG_LAB: ProgramLab = {
 /** A run that passes has no steps, and its main events can be hundreds. */
 const PASSING_ROWS_MAX = 45;
 
-function renderRun(run: RunOutcome, told: ToldRun, isMinimized: boolean, isFull: boolean): Pick<GradedItem, 'story' | 'diagram' | 'trace'> {
+function renderRun(
+  run: RunOutcome,
+  told: ToldRun,
+  isMinimized: boolean,
+  isFull: boolean,
+): Pick<GradedItem, 'story' | 'storySteps' | 'diagram' | 'trace'> {
   const heading = runHeading(run.plan, isMinimized);
   if (isFull) return { story: [heading, ...listRawEvents(run)].join('\n'), trace: told.text };
 
@@ -32,7 +38,7 @@ function renderRun(run: RunOutcome, told: ToldRun, isMinimized: boolean, isFull:
   const rows = run.violation === null ? all.slice(-PASSING_ROWS_MAX) : all;
   const omitted = rows.length < all.length ? [`... ${all.length - rows.length} events omitted`] : [];
   const story = [heading, ...omitted, ...formatRows(told.trace, told.story, rows)].join('\n');
-  return { story, trace: told.text, diagram: drawRunDiagram(run, told) };
+  return { story, storySteps: listStorySteps(told.trace, told.story, rows), trace: told.text, diagram: drawRunDiagram(run, told) };
 }
 
 export function totalLogLabGrade(marks: readonly GradedItem[]): Grade {

@@ -1,6 +1,6 @@
 /** Grades a submission in the sandbox. The task is plain data, so that it can be sent to a worker thread. */
 import { assert } from '../../base/assert.ts';
-import { findPublicFailure, gradeSubmission, type Grade, type GradedItem, type GradeTask } from '../grade.ts';
+import { findPublicFailure, gradeSubmission, totalGrade, type Grade, type GradedItem, type GradeTask } from '../grade.ts';
 import { makeRunCache, type RunCache } from '../run-cache.ts';
 import { defineLab, type LabFiles } from '../directory/define.ts';
 import { isApplicationLab, isProgramLab, isSandboxedLab, type Lab, type ProgramLab } from '../lab.ts';
@@ -11,6 +11,8 @@ import { InputError } from '../../scenario/input-error.ts';
 import { openLogPrograms } from './log-programs.ts';
 import { loadSandbox, type SandboxCallListener, type Sandbox } from './sandbox.ts';
 import { loadPrograms } from '../../library/sandbox/load-programs.ts';
+import type { LastFailure } from '../last-failure.ts';
+import { retryFailure } from '../retry.ts';
 
 export interface LabTask extends GradeTask {
   readonly lab: string;
@@ -23,6 +25,8 @@ export interface LabTask extends GradeTask {
   /** The steps of lab 7 to grade; absent for all of the lab's. */
   readonly steps?: readonly number[];
   readonly rerun?: RerunFilter;
+  /** If it's set, only this run is made. The grade has one item for it, or none if it couldn't be tried. */
+  readonly retry?: LastFailure;
 }
 
 /** Runs that this thread has made, for reuse by later submissions. The same seed means another run in a lab with another definition. */
@@ -48,6 +52,8 @@ export async function gradeInSandbox(
   const known = caches.get(key) ?? makeRunCache();
   caches.set(key, known);
   const sandbox = await loadInterpreters(lab, onCall);
+  if (task.retry !== undefined && isSandboxedLab(lab)) return totalGrade(lab, retryFailure(lab, task, task.retry, sandbox.open), null);
+
   const grading = isProgramLab(lab)
     ? gradeLog(sandbox, lab, task)
     : gradeSubmission(lab, task, sandbox.open, known, () => performance.now());

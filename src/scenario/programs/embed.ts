@@ -53,7 +53,7 @@ export function readProgram(path: string, place: SourceLocation, read: ProgramRe
   return collectFiles(name, source, read);
 }
 
-function listEmbedded(text: string): { readonly path: YamlPath; readonly files: readonly (readonly [string, string])[] }[] {
+export function listEmbedded(text: string): { readonly path: YamlPath; readonly files: readonly (readonly [string, string])[] }[] {
   const plain = readPlainOrNull(text);
   return findProgramPaths(text).flatMap((path) => {
     const files = valueAt(plain, path);
@@ -86,11 +86,12 @@ export function withAddedFile(text: string, name: string, source: string): strin
   );
 }
 
-/** Sets the `program` at a path. Every other line keeps its number, so the code goes to the end of the text, or else on a single line. */
+/** Sets the `program` or `code` at a path. Every other line keeps its number, so the code goes to the end of the text, or else on a single line. */
 export function withProgram(text: string, path: YamlPath, files: ProgramFiles): string {
+  const key = String(path.at(-1));
   const json = JSON.stringify(files);
   const blocks = Object.entries(files).map(([name, source]) => `  ${name}: |\n${source.replace(/^(?=.)/gm, '    ')}`);
-  const readable = `${replaceEntry(text, path, '').trimEnd()}\nprogram:\n${blocks.join('')}`;
+  const readable = `${replaceEntry(text, path, '').trimEnd()}\n${key}:\n${blocks.join('')}`;
   const isExact = JSON.stringify(valueAt(readPlainOrNull(readable), path)) === json;
-  return isExact ? readable : replaceEntry(text, path, `program: ${escapeControlChars(json)}`);
+  return isExact ? readable : replaceEntry(text, path, `${key}: ${escapeControlChars(json)}`);
 }

@@ -24,6 +24,7 @@ const COMMENTARY_KEYS: readonly string[] = [
   'next',
   'explore',
   'expect',
+  'studentFile',
 ] satisfies (keyof ScenarioDocument)[];
 
 export function readAllKeys({ source, file }: Scenario): PlainMapping {

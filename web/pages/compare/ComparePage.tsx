@@ -79,14 +79,15 @@ function Comparison({ place, since }: { readonly place: number; readonly since: 
   const progress = (viewModel.behind ?? 0) + (typeof viewModel.scripts === 'number' ? viewModel.scripts : 0);
   if (progress !== reached) setReached(progress);
   const [mine, whole] = comparedRunTitles(branches, active, place, run);
-  const titles = [mine, since === null ? whole : COMPARE_TEXT.fixedLater] as const;
+  const isStudents = run?.studentCode !== undefined;
+  const titles = [mine, since === null ? whole : COMPARE_TEXT.fixedLater(isStudents)] as const;
   const { headline, until, behind, laterActions, isSealed = false } = viewModel;
   const borrowed = [...viewModel.borrowed.mine, ...viewModel.borrowed.theirs];
   return (
     <>
       <Heading title={headline?.question ?? (isSealed ? COMPARE_TEXT.sealed : COMPARE_TEXT.equal)}>
-        {headline !== null && COMPARE_TEXT.same(headline, since !== null)} {behind === null && COMPARE_TEXT.played(until, borrowed)}{' '}
-        {viewModel.myStage !== null && COMPARE_TEXT.timelineLacksCopies}{' '}
+        {headline !== null && COMPARE_TEXT.same(headline, since !== null, isStudents)}{' '}
+        {behind === null && COMPARE_TEXT.played(until, borrowed)} {viewModel.myStage !== null && COMPARE_TEXT.timelineLacksCopies}{' '}
         {laterActions !== null && (
           <button type="button" className="link" onClick={() => setKeepsActions(laterActions === 'copied')}>
             {laterActions === 'kept' ? COMPARE_TEXT.shareActions : COMPARE_TEXT.keepActions}

@@ -16,6 +16,7 @@ export function RunChooser({ place }: { readonly place: number }): ReactElement 
   const { active, branches } = useStore((state) => state.branches);
   const seed = useStore((state) => state.run?.seed ?? '1');
   const hasBug = useStore(hasBugsEnabled);
+  const isStudents = useStore(({ run }) => run?.studentCode !== undefined);
   const [problem, setProblem] = useState<string | null>(null);
   const again = async (next: string | null, overrides: Overrides): Promise<void> => {
     setProblem(await compareWithRerun(next, overrides));
@@ -40,7 +41,7 @@ export function RunChooser({ place }: { readonly place: number }): ReactElement 
               ),
           )}
           {branches.length > 1 && <MenuSeparator />}
-          {hasBug && <MenuItem label={COMPARE_TEXT.theFix} onAction={() => void compareWithFix()} />}
+          {hasBug && <MenuItem label={COMPARE_TEXT.theFix(isStudents)} onAction={() => void compareWithFix()} />}
           <MenuItem
             label={COMPARE_TEXT.nextSeed}
             onAction={() =>

@@ -53,7 +53,7 @@ export function Counterexample({ card, preset }: { readonly card: Counterexample
         </p>
       </div>
       <ol>
-        {explanation?.steps.map(({ number, kind, title, text: detail, at, contrast, sequel, mistake }) => (
+        {explanation?.steps.map(({ number, kind, title, text: detail, at, contrast, sequel, mistake, studentCode }) => (
           <li key={number}>
             <StepBadge step={number} isBad={kind === 'violation'} />
             <p>
@@ -62,7 +62,7 @@ export function Counterexample({ card, preset }: { readonly card: Counterexample
               </b>{' '}
               <br />{' '}
               <span className="muted">
-                {detail} {contrast !== null && HUNT_TEXT.contrast(contrast.bug.join(', '), contrast.fix.join(', '))} {sequel}
+                {detail} {contrast !== null && HUNT_TEXT.contrast(contrast, studentCode)} {sequel}
               </span>
             </p>
             <time className="small">{shortTimeText(at)}</time>

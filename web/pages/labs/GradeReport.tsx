@@ -1,7 +1,7 @@
 /** The grade of a lab's program: the points, the one thing to fix, and every test behind a fold. */
 import { useEffect, useState, type ReactElement } from 'react';
 import type { LoadedLab } from '../../../src/lab/directory/load.ts';
-import { indexOfFirstMistake, isFileRejected, isPassed, mainReasons } from '../../../src/lab/first-mistake.ts';
+import { isFileRejected, isPassed, mainReasons } from '../../../src/lab/first-mistake.ts';
 import { withoutRepeatedErrors, type GradedItem } from '../../../src/lab/grade.ts';
 import { isScriptLab } from '../../../src/lab/lab.ts';
 import { readHeaderField } from '../../../src/scenario/header.ts';
@@ -12,12 +12,15 @@ import { isSameText, loadProgram } from '../../store/saved-program.ts';
 import { workStore } from '../../store/saved-work.ts';
 import { gradeText, LABS_TEXT } from '../../text/labs.ts';
 import { FailurePicture } from './FailurePicture.tsx';
-import { Output, Reasons, Sentences, Steps, TestTitle } from './Feedback.tsx';
+import { FoldedStory, Output, Reasons, Sentences, TestTitle } from './Feedback.tsx';
 import './grade-report.css';
 import { showFailure, useGrading, type ShownGrade } from './grading.ts';
 import { LinkedPlaces } from './LinkedPlaces.tsx';
 import { programOf } from './program.ts';
-import { nameMistake, nameTest } from './test-names.ts';
+import { nameMistake, nameRetry, nameTest } from './test-names.ts';
+import { listCallSteps } from '../../../src/lab/listed-steps.ts';
+import { FailureSteps } from './FailureSteps.tsx';
+import { listShownFailures, type ShownFailure } from './shown-failures.ts';
 
 interface Props {
   readonly lab: LoadedLab;
@@ -48,29 +51,28 @@ export function GradeReport({ lab }: Pick<Props, 'lab'>): ReactElement {
   );
 }
 
-/** A failure that's on screen stays as it is, so whatever the final grade adds to it goes below the picture. */
 function Verdict({ lab, grade }: Props): ReactElement {
-  const { marks, preview } = grade;
-  const index = indexOfFirstMistake(marks);
-  const final = marks[index];
-  const mark = preview !== null && (marks.length === 0 || final?.title === preview.title) ? preview : final;
+  const [first, second] = listShownFailures(grade);
+  const passesNow = grade.retried !== null && isPassed(grade.retried) && <p>✓ {LAB_TEXT.passesNow}</p>;
 
   // A starter begins with its types, which would hide the function that failed.
-  const called = mark?.call?.split(' ')[0];
+  const called = first?.mark.call?.split(' ')[0];
   useEffect(() => {
     if (called !== undefined) scrollToFunction(called);
   }, [called]);
 
-  if (mark === undefined)
+  if (first === undefined)
     return (
-      <div ref={reveal}>
+      <div className="failure-overview" ref={reveal}>
         <Points lab={lab} grade={grade} />
+        {passesNow}
       </div>
     );
 
+  const { mark } = first;
   const { scenario, event } = mark;
-  const reasons = mainReasons(mark);
-  const isNamed = mark === preview || !isFileRejected(marks);
+  const steps = mark.storySteps ?? listCallSteps(mark.steps ?? []);
+  const picture = scenario !== null && event !== undefined && <FailurePicture key={scenario} text={scenario} event={event} />;
   return (
     <div className="first-mistake">
       <div className="failure-overview" ref={reveal}>
@@ -78,18 +80,29 @@ function Verdict({ lab, grade }: Props): ReactElement {
           <Points lab={lab} grade={grade} />
           <OpenRunButton lab={lab} grade={grade} mark={mark} />
         </div>
-        <div className="failure-text">
-          <p>
-            <b>{LAB_TEXT.fixFirst}:</b> {isNamed && <TestTitle {...nameMistake(lab, mark, index)} />}
-          </p>
-          {isScriptLab(lab) && scenario !== null && <p>{readHeaderField(scenario, 'about')}</p>}
-          <Reasons mark={mark} why={reasons} />
-        </div>
-        {scenario !== null && event !== undefined && <FailurePicture key={scenario} text={scenario} event={event} />}
+        {passesNow}
+        <FailureText lab={lab} grade={grade} failure={first} />
+        {/* The steps explain the mistake, while the picture shows only its result. */}
+        {steps.length === 0 ? picture : <FailureSteps key={mark.title} lab={lab} source={grade.source} steps={steps} />}
       </div>
       <Output mark={mark} />
-      <Sentences reasons={mainReasons(final ?? mark).filter((each) => !reasons.includes(each))} />
-      {final?.steps !== undefined && <Steps steps={final.steps} />}
+      <Sentences reasons={first.laterReasons} />
+      {steps.length > 0 && picture}
+      {second !== undefined && <FailureText lab={lab} grade={grade} failure={second} />}
+    </div>
+  );
+}
+
+function FailureText({ lab, grade: { marks }, failure: { mark, origin } }: Props & { readonly failure: ShownFailure }): ReactElement {
+  const name = origin === 'retry' ? nameRetry(lab, mark) : nameMistake(lab, mark, marks.indexOf(mark));
+  const isNamed = origin !== 'grade' || !isFileRejected(marks);
+  return (
+    <div className="failure-text">
+      <p>
+        <b>{origin === 'retry' ? LAB_TEXT.stillFails : LAB_TEXT.fixFirst}:</b> {isNamed && <TestTitle {...name} />}
+      </p>
+      {isScriptLab(lab) && mark.scenario !== null && <p>{readHeaderField(mark.scenario, 'about')}</p>}
+      <Reasons mark={mark} why={mainReasons(mark)} />
     </div>
   );
 }
@@ -142,6 +155,7 @@ function AllTests({ lab, grade }: Props): ReactElement | null {
               {/* The workbench doesn't show the items above this one, so it gets the error spelled out. */}
               <OpenRunButton lab={lab} grade={grade} mark={marks[i] ?? mark} />
               <Output mark={mark} />
+              <FoldedStory mark={mark} />
             </li>
           ))}
         </ul>

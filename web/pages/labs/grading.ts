@@ -17,7 +17,7 @@ import {
 } from '../../../src/lab/lab.ts';
 import { isManualPlan, PRACTICE_SEEDS, type LogRunPlan } from '../../../src/lab/replicated-log/plan.ts';
 import { embedStudentCode } from '../../../src/lab/embed-code.ts';
-import { indexOfFirstMistake, mainReasons } from '../../../src/lab/first-mistake.ts';
+import { indexOfFirstMistake, isPassed, mainReasons } from '../../../src/lab/first-mistake.ts';
 import { LAB_TEXT } from '../../../src/text/labs.ts';
 import { announce } from '../../browser/announce.ts';
 import { createStore } from '../../browser/create-store.ts';
@@ -36,6 +36,8 @@ import { showPage, showPane } from '../../run/navigate.ts';
 import { embedApplication } from '../../../src/lab/application/files.ts';
 import type { RunOrigin } from '../../../src/lab/run-edits.ts';
 import { keepGraderReady, prepareNextGrader, takeGrader } from './spare-grader.ts';
+import { findLastFailure, keepsLastFailure } from '../../../src/lab/last-failure.ts';
+import { readFailedSeed, readLastFailure, saveFailedSeed, saveLastFailure } from '../../store/last-failures.ts';
 
 /** Where one failing run costs all of an item's points, the page makes as many as `npm test`. */
 function practiceRunCount(lab: Lab): number {
@@ -51,6 +53,8 @@ export interface ShownGrade {
   readonly marks: readonly GradedItem[];
   /** The first failing public test, which is known long before the points. */
   readonly preview: GradedItem | null;
+  /** The last failure's run with this program; null if there was none to try. */
+  readonly retried: GradedItem | null;
 }
 
 interface Grading {
@@ -69,8 +73,6 @@ export const useGrading = grading.use;
 
 let lastLab: LoadedLab | null = null;
 let worker: JobClient | null = null;
-/** The seed with which each step of lab 7 last failed, by the lab's name and the step. */
-const failedSeeds = new Map<string, number>();
 
 /** Grading continues while the user is elsewhere, but not in another lab. Returns a function to call when the lab closes. */
 export function enterLab(lab: LoadedLab): (() => void) | undefined {
@@ -95,13 +97,21 @@ export async function gradeProgram(lab: LoadedLab): Promise<void> {
 
   try {
     await loaded;
-    const preview = await mine.run('previewGrade', task);
-    const show = (marks: readonly GradedItem[]): void => grading.set({ grade: { name: lab.name, source: task.source, marks, preview } });
-    if (preview !== null) show([]);
+    const retried = await retryLastFailure(mine, lab, task);
+    const begun = { name: lab.name, source: task.source, marks: [], preview: null, retried };
+    if (retried !== null) grading.set({ grade: begun });
 
+    const preview = await mine.run('previewGrade', task);
+    const show = (marks: readonly GradedItem[]): void => grading.set({ grade: { ...begun, marks, preview } });
+    if (preview !== null) show([]);
+    // A student may stop the grading, or reload, as soon as there's a failure to read.
+    if (preview !== null && (retried === null || isPassed(retried))) saveLastFailure(lab.name, findLastFailure([preview]));
+
+    const hasSteps = preview?.steps !== undefined;
     if (isProgramLab(lab)) await gradeSteps(mine, lab, task, show);
-    else show((await mine.run('grade', task, ({ runs }) => grading.set({ runs }))).marks);
+    else show((await mine.run('grade', { ...task, hasSteps }, ({ runs }) => grading.set({ runs }))).marks);
     keepScore(lab);
+    keepLastFailure(lab);
     announceGrade();
     grading.set({ runs: null });
   } catch (error) {
@@ -112,11 +122,29 @@ export async function gradeProgram(lab: LoadedLab): Promise<void> {
   prepareNextGrader();
 }
 
+async function retryLastFailure(client: JobClient, lab: LoadedLab, task: LabTask): Promise<GradedItem | null> {
+  const retry = readLastFailure(lab.name);
+  if (retry === null) return null;
+
+  const [retried = null] = (await client.run('grade', { ...task, retry })).marks;
+  if (retried !== null) announce(isPassed(retried) ? LAB_TEXT.passesNow : `${LAB_TEXT.stillFails}.`);
+  return retried;
+}
+
+function keepLastFailure(lab: LoadedLab): void {
+  const { grade } = grading.get();
+  if (grade?.name !== lab.name || !isSandboxedLab(lab)) return;
+
+  const isKept = readLastFailure(lab.name) !== null && keepsLastFailure(grade.retried, grade.marks);
+  if (!isKept) saveLastFailure(lab.name, findLastFailure(grade.marks));
+}
+
 function announceGrade(): void {
-  const marks = grading.get().grade?.marks ?? [];
+  const { marks = [], retried = null } = grading.get().grade ?? {};
+  const reminder = retried === null || isPassed(retried) ? [] : [`${LAB_TEXT.stillFails}.`];
   const first = marks[indexOfFirstMistake(marks)];
   const mistake = first === undefined ? [] : [`${LAB_TEXT.fixFirst}:`, ...mainReasons(first).slice(0, 2)];
-  announce([`${gradeText(marks, true)}.`, ...mistake].join(' ').replaceAll('`', ''));
+  announce([`${gradeText(marks, true)}.`, ...reminder, ...mistake].join(' ').replaceAll('`', ''));
 }
 
 /** A single step of lab 7 doesn't count as a score for the lab. */
@@ -137,12 +165,11 @@ async function gradeSteps(
 ): Promise<void> {
   const chosen = lab.steps.filter(({ step }) => step === grading.get().step);
   const steps = chosen.length > 0 ? chosen : lab.steps;
-  const failed = steps.filter(({ step }) => failedSeeds.has(`${lab.name} ${step}`));
+  const failed = steps.filter(({ step }) => readFailedSeed(lab.name, step) !== undefined);
   const results = new Map<ProgramLab['steps'][number], readonly GradedItem[]>();
   grading.set({ runsMax: maxGradingRuns({ ...lab, steps }, task.seeds) });
   for (const each of new Set([...failed.slice(0, 1), ...steps])) {
-    const key = `${lab.name} ${each.step}`;
-    const suspect = failedSeeds.get(key);
+    const suspect = readFailedSeed(lab.name, each.step);
     const isBrief = [...results.values()].flat().some(({ story }) => story !== undefined);
     const rerun = { isBrief, ...(suspect === undefined ? {} : { suspect }) };
     const before = maxGradingRuns({ ...lab, steps: [...results.keys()] }, task.seeds);
@@ -150,8 +177,7 @@ async function gradeSteps(
       grading.set({ runs: before + runs }),
     );
     if (isUnrunnable === true) return show(marks.map((mark) => ({ ...mark, of: maxPoints({ ...lab, steps }) })));
-    if (marks[0]?.rerun?.step === each.step) failedSeeds.set(key, marks[0].rerun.seed);
-    else failedSeeds.delete(key);
+    saveFailedSeed(lab.name, each.step, marks[0]?.rerun?.step === each.step ? marks[0].rerun.seed : undefined);
     results.set(each, marks);
     show(steps.flatMap((step) => results.get(step) ?? []));
   }

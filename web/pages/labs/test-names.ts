@@ -2,7 +2,7 @@
 import { scenarioFiles } from '../../../src/lab/directory/define.ts';
 import type { LoadedLab } from '../../../src/lab/directory/load.ts';
 import type { GradedItem, PublicScenario } from '../../../src/lab/grade.ts';
-import { isSandboxedLab } from '../../../src/lab/lab.ts';
+import { isCodeLab, isSandboxedLab } from '../../../src/lab/lab.ts';
 import { readHeaderField } from '../../../src/scenario/header.ts';
 import { LABS_TEXT } from '../../text/labs.ts';
 
@@ -28,6 +28,19 @@ export function nameMistake(lab: LoadedLab, mark: GradedItem, index: number): Te
   if (mark.heading !== undefined) return { name: mark.heading };
   if (!isSandboxedLab(lab) || index !== scenarioFiles(lab.files, 'public').length) return nameTest(lab, mark);
 
-  const name = readHeaderField(mark.scenario ?? '', 'name');
+  return namePracticeRun(lab, mark);
+}
+
+/** The title of the practice runs has the numbers of an earlier grade, so the run goes by its own name. */
+export function nameRetry(lab: LoadedLab, mark: GradedItem): TestName {
+  const isQuestion = isCodeLab(lab) && lab.questions.some(({ title }) => title === mark.title);
+  const isPublic = scenarioFiles(lab.files, 'public').some(({ file }) => file === mark.title);
+  return isQuestion || isPublic ? nameTest(lab, mark) : namePracticeRun(lab, mark);
+}
+
+function namePracticeRun(lab: LoadedLab, { scenario }: GradedItem): TestName {
+  // A judge's reasons name the run themselves.
+  const isJudged = isCodeLab(lab) && typeof lab.hidden === 'object';
+  const name = isJudged ? '' : readHeaderField(scenario ?? '', 'name');
   return name === '' ? { name: LABS_TEXT.practiceFails } : { name, label: LABS_TEXT.practiceRun };
 }

@@ -7,6 +7,7 @@ import { findReplacedText, isSameText, loadProgram, saveProgram, switchProgram, 
 import { workStore } from '../../store/saved-work.ts';
 import { baseExtensions, createDomElement, replaceEditorState } from './editor-base.ts';
 import { errorOffset } from './error-box.ts';
+import { markedLine, setMarkedLine } from './marked-line.ts';
 import { resumeEditor } from './resumed-editor.ts';
 
 interface ProgramEditorOptions {
@@ -61,6 +62,16 @@ export function revealInProgram(place: { readonly line: number; readonly column:
   view.focus();
 }
 
+/** Marks a line and scrolls to it, or removes the mark. The cursor and the focus stay. */
+export function markInProgram(line: number | null): void {
+  if (editor === null) return;
+  const { view } = editor;
+  if (line === null) return view.dispatch({ effects: setMarkedLine.of(null) });
+
+  const { from } = view.state.doc.line(Math.min(line, view.state.doc.lines));
+  view.dispatch({ effects: [setMarkedLine.of(from), EditorView.scrollIntoView(from, { y: 'nearest', yMargin: 100 })] });
+}
+
 /** Scrolls to an exported function, unless the user has already chosen a place. The page and the focus stay. */
 export function scrollToFunction(name: string): void {
   if (editor === null) return;
@@ -76,6 +87,7 @@ export function mountStoredProgram(program: StoredProgram, root: ShadowRoot, opt
   const extensions = [
     baseExtensions(options.label, options.onRun),
     options.extensions,
+    markedLine,
     autocompletion({ icons: false, positionInfo: () => ({}), override: options.completions }),
     EditorView.updateListener.of(({ docChanged, state }) => {
       if (docChanged) saveProgram(program.name, state.doc.toString());

@@ -1,15 +1,21 @@
 /** What a server does with the bug, above what it does with the fix. */
 import type { ReactElement } from 'react';
 import type { BugFixContrast as Sides } from '../../../src/explain/steps/explanation.ts';
-import { VIOLATION_TEXT } from '../../text/violation.ts';
+import { contrastLabels } from '../../../src/text/decisive-step.ts';
 import './violation.css';
 
-export function BugVersusFix({ contrast: { bug, fix } }: { readonly contrast: Sides }): ReactElement {
+interface Props {
+  readonly contrast: Sides;
+  readonly studentCode?: string | undefined;
+}
+
+export function BugVersusFix({ contrast: { bug, fix }, studentCode }: Props): ReactElement {
+  const labels = contrastLabels(studentCode);
   // The first action that differs is the one that's out of place.
   const wrong = bug.find((action, i) => action !== fix[i]);
   return (
     <dl className="contrast">
-      <dt>{VIOLATION_TEXT.bug}</dt>
+      <dt>{labels.bug}</dt>
       <dd>
         {bug.map((action) => (
           <span key={action} className={action === wrong ? 'contrast-wrong' : undefined}>
@@ -17,7 +23,7 @@ export function BugVersusFix({ contrast: { bug, fix } }: { readonly contrast: Si
           </span>
         ))}
       </dd>
-      <dt>{VIOLATION_TEXT.fix}</dt>
+      <dt>{labels.fix}</dt>
       <dd>
         {fix.map((action) => (
           <span key={action}>{action}</span>

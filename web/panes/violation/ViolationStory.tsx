@@ -101,12 +101,12 @@ export function ViolationSteps({ explanation }: { readonly explanation: Explanat
   );
 }
 
-function StepText({ step: { text, contrast, sequel } }: { readonly step: ExplanationStep }): ReactElement {
+function StepText({ step: { text, contrast, sequel, studentCode } }: { readonly step: ExplanationStep }): ReactElement {
   if (contrast === null) return <p>{`${text} ${sequel}`}</p>;
   return (
     <>
       <p>{text}</p>
-      <BugVersusFix contrast={contrast} />
+      <BugVersusFix contrast={contrast} studentCode={studentCode} />
       <p>{sequel}</p>
     </>
   );
@@ -115,6 +115,7 @@ function StepText({ step: { text, contrast, sequel } }: { readonly step: Explana
 export function ViolationActions(): ReactElement {
   const event = useStore(({ explanation }) => explanation?.event);
   const hasFix = useStore(hasBugsEnabled);
+  const compare = useStore(({ run }) => (run?.studentCode === undefined ? VIOLATION_TEXT.compare : VIOLATION_TEXT.compareStudents));
   // Playback stops here before the user's fault has a card.
   const canSave = useStore((state) => state.clicks.length > 0 && canCarryRunOn(state));
   return (
@@ -122,7 +123,7 @@ export function ViolationActions(): ReactElement {
       <Button icon="again" onPress={replayFromFirstStep}>
         {VIOLATION_TEXT.replay}
       </Button>
-      {hasFix && <Button onPress={() => void compareWithFix()}>{VIOLATION_TEXT.compare}</Button>}
+      {hasFix && <Button onPress={() => void compareWithFix()}>{compare}</Button>}
       {canSave && event !== undefined && <Button onPress={() => void saveAsTest(event)}>{RESULT_TEXT.save}</Button>}
     </footer>
   );

@@ -1,0 +1,35 @@
+/** The file in `--out` that says which run failed last, so that a student's next test can start with it. */
+import { readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import * as z from 'zod/mini';
+import { writeOutputFile } from '../io/output.ts';
+import type { GradeJson, RetryJson } from './json.ts';
+
+/** A scenario's file name with the title of the item that it failed, or a run of lab 7. */
+const recordSchema = z.union([z.object({ title: z.string(), name: z.string() }), z.object({ step: z.int(), seed: z.int() })]);
+
+type FailureRecord = z.infer<typeof recordSchema>;
+
+export const failureRecordFile = (folder: string, stem: string): string => join(folder, `.${stem}.last-failure`);
+
+/** Returns null if the file is missing or damaged. */
+export function readFailureRecord(file: string): FailureRecord | null {
+  try {
+    return recordSchema.parse(JSON.parse(readFileSync(file, 'utf8')));
+  } catch {
+    return null;
+  }
+}
+
+export function saveFailureRecord(file: string, record: FailureRecord | null): void {
+  if (record === null) rmSync(file, { force: true });
+  else writeOutputFile('--out', file, JSON.stringify(record));
+}
+
+/** Lab 7's last failure stays until it passes. If it wasn't tried, because other steps were tested, only a new failure replaces it. */
+export function recordFailedSeed(file: string, { marks }: GradeJson, retry: RetryJson | null): void {
+  if (retry?.passed === false) return;
+
+  const failed = marks.find(({ rerun }) => rerun !== undefined)?.rerun ?? null;
+  if (failed !== null || retry !== null) saveFailureRecord(file, failed);
+}

@@ -1,0 +1,104 @@
+/** The failing runs of a student's own `npm test`. They name the student's file, and the last failure keeps its file until it passes. */
+import { existsSync, rmSync } from 'node:fs';
+import { basename, join, relative, sep } from 'node:path';
+import { escapeControlChars } from '../../base/text.ts';
+import { isProgramLab, submissionFileName, type Lab } from '../../lab/lab.ts';
+import { findLastFailure, isSameRun, keepsLastFailure, toTest, type LastFailure } from '../../lab/last-failure.ts';
+import type { LabTask } from '../../lab/sandbox/grade-task.ts';
+import { nameStudentFile } from '../../lab/student-file.ts';
+import { readScenarioWithPrograms } from '../../library/program-files.ts';
+import { STUDENT_FILE } from '../../scenario/document.ts';
+import { InputError } from '../../scenario/input-error.ts';
+import { parseScenario } from '../../scenario/parse-scenario.ts';
+import { writeOutputFile } from '../io/output.ts';
+import type { Terminal } from '../io/terminal.ts';
+import type { GradeJson, RetryJson } from './json.ts';
+import { failureRecordFile, readFailureRecord, saveFailureRecord } from './last-failure-record.ts';
+import { fileStem } from './student-names.ts';
+import type { StudentFile } from './submissions.ts';
+
+type SavedFailure = LastFailure & { readonly file: string };
+type FailedSeed = NonNullable<GradeJson['marks'][number]['rerun']>;
+
+export interface PracticeRuns {
+  /** The file that says which run failed last. */
+  readonly record: string;
+  /** The runs' `studentFile`; null if they can't reach it from their directory. */
+  readonly studentFile: string | null;
+  /** Null in lab 7, whose runs aren't scenarios. */
+  readonly lastFailure: SavedFailure | null;
+  readonly lastSeed: FailedSeed | null;
+}
+
+export function openPracticeRuns(out: string, { lab, student, file }: StudentFile, terminal: Terminal): PracticeRuns {
+  const record = failureRecordFile(out, fileStem({ student, lab: lab.id }));
+  const path = relative(out, file).replaceAll(sep, '/');
+  const isReachable = STUDENT_FILE.test(path) && basename(file) === submissionFileName(lab);
+
+  const recorded = readFailureRecord(record);
+  return {
+    record,
+    studentFile: isReachable ? path : null,
+    lastFailure:
+      recorded !== null && 'name' in recorded ? readLastFailure(join(out, basename(recorded.name)), recorded.title, terminal) : null,
+    lastSeed: recorded !== null && 'seed' in recorded ? recorded : null,
+  };
+}
+
+/** Returns what to add to a task so that it makes only the last failure's run. Null if there's none among the steps of lab 7 that are graded. */
+export function planRetry({ lastFailure, lastSeed }: PracticeRuns, lab: Lab): Partial<LabTask> | null {
+  if (lastFailure !== null) return { retry: lastFailure };
+  if (lastSeed === null || !isProgramLab(lab)) return null;
+
+  const { step, seed } = lastSeed;
+  return lab.steps.some((each) => each.step === step) ? { steps: [step], rerun: { seed } } : null;
+}
+
+/** Saves the grade's failing runs, and returns the file of each item's, or null. `nameOf` returns an item's usual file. */
+export function savePracticeRuns(
+  runs: PracticeRuns,
+  { marks }: GradeJson,
+  nameOf: (mark: number) => string,
+  retry: RetryJson | null,
+): (string | null)[] {
+  const lastFile = runs.lastFailure?.file ?? null;
+  const keptFile = keepsLastFailure(retry?.mark ?? null, marks) ? lastFile : null;
+
+  const files = marks.map((mark, i) => {
+    const name = nameOf(i);
+    const otherName = name.replace(/\.yaml$/, '-new.yaml');
+    for (const old of [name, otherName]) if (old !== keptFile) rmSync(old, { force: true });
+
+    if (mark.scenario === null) return null;
+    if (retry !== null && isSameRun(retry.mark, mark)) return keptFile;
+
+    const file = name === keptFile ? otherName : name;
+    const test = toTest(mark.scenario);
+    writeOutputFile('--out', file, runs.studentFile === null ? test : nameStudentFile(test, runs.studentFile));
+    return file;
+  });
+
+  if (keptFile === null) recordLastFailure(runs, marks, files);
+  return files;
+}
+
+function recordLastFailure({ record }: PracticeRuns, marks: GradeJson['marks'], files: readonly (string | null)[]): void {
+  const title = findLastFailure(marks)?.title;
+  const file = files[marks.findIndex((mark) => mark.title === title)] ?? null;
+  saveFailureRecord(record, title === undefined || file === null ? null : { title, name: basename(file) });
+}
+
+/** Returns null if the file is damaged, or if the student has dropped the failure by deleting it. */
+function readLastFailure(file: string, title: string, terminal: Terminal): SavedFailure | null {
+  if (!existsSync(file)) return null;
+
+  try {
+    const scenario = readScenarioWithPrograms(file);
+    parseScenario(scenario, file);
+    return { title, scenario, file };
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    terminal.err(`Warning: the last failure can't be retried. ${escapeControlChars(error.message, '\n')}\n`);
+    return null;
+  }
+}

@@ -1,0 +1,4 @@
+id: quorum
+title: Quorums
+exports: [containsQuorum]
+servers: []

@@ -1,0 +1,2 @@
+name: Three servers
+script: [{ until: all serving, within: 1s }]
