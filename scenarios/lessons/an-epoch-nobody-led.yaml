@@ -20,14 +20,14 @@ beats:
       We'll kill s3. The other two will enter the LOOKING state and elect s2. From then on, we'll hold up their messages and deliver them
       one at a time.
     show: [s2, s3]
-    draw: [epoch, acceptedEpoch, phases]
+    figure: handshake
     do: [{ hold: { type: FOLLOWERINFO, from: s1, to: s2 } }, { kill: s3 }]
-    ask: Can s2 serve clients as soon as it wins?
+    ask: What can s2 do as soon as it wins?
     answers:
-      Yes, a quorum voted for it:
+      Serve clients, since a quorum voted for it:
         when: s2 serving
         why: Votes aren't saved, and they bind nobody. s2 is only a prospective leader until it gets through discovery and synchronization.
-      No, winning isn't enough:
+      Only start a handshake:
         when: s2 is LEADING && s2 not serving
         why: It's only a prospective leader. It has to get through discovery and synchronization before it can broadcast.
     until: s2 is LEADING && FOLLOWERINFO from s1 to s2 in flight
@@ -99,27 +99,25 @@ beats:
     stress: [acceptedEpoch]
     setup: [{ hold: { type: ACKEPOCH, from: s1, to: s2 } }, { pause: s3 }, { until: ACKEPOCH from s1 to s2 in flight }]
     do: [{ alice: set /note "Meet Bob at 9" }, { resume: s3 }]
-    ask: Can s3 still commit in epoch 1?
+    ask: What will s3 do with her write in epoch 1?
     answers:
-      Yes, it has no successor yet:
+      Commit it, having no successor:
         when: alice got ok from set
         why: It doesn't take a successor to end an epoch. s3 needs an ack from s1 or s2, and their promise forbids that, so it steps down.
-      No, it has lost its followers:
+      Log it, but get no ack:
         when: alice got CONNECTIONLOSS
         why: s1 and s2 have promised to ignore epoch 1, so s3 can't get a second ack. It steps down, and Alice gets CONNECTIONLOSS.
     until: once s3 is LOOKING && alice got CONNECTIONLOSS
     after: >
-      A quorum of promises freezes the past.
-      No earlier leader can get a quorum of acks anymore. So every write that an earlier epoch committed is already in the log of at least
-      one server that promised.
+      A quorum of promises ends earlier epochs.
+      They can't get a quorum of acks anymore, so every write that they committed is already in the log of a server that promised. Only a
+      later epoch can still commit the 9.
   - say: >
       What if a follower knows more?
-      We've started over again. s3 logged a 9 that nobody else has, and crashed. Now it will restart and join s2's discovery, reporting a
-      more recent history than s2's own.
+      We've started over again. s3 logged a 9 that nobody else has, and crashed. It will restart and report that history to s2. Only after
+      that will we deliver s1's promise.
     show: [s2, s3]
     rewind: 1
-    draw: [zxid, epoch, phases]
-    stress: [zxid]
     setup:
       - cut: s3 > rest
       - alice: set /note "Meet Bob at 9"
@@ -128,30 +126,35 @@ beats:
       - hold: { type: ACKEPOCH, from: s1, to: s2 }
       - until: ACKEPOCH from s1 to s2 in flight
       - heal: all
-    do: { start: s3 }
-    ask: What will s2 do?
+    do:
+      - start: s3
+      - until: once s2 noted follower-ahead
+      - cut: s3 > rest # keeps s3's second attempt apart from s1's handshake
+      - release: { type: ACKEPOCH, from: s1, to: s2 }
+      - until: s1, s2 serving
+      - heal: all
+    ask: What will s2 do before it has a quorum of promises?
     answers:
       Copy s3's history:
         when: 1.3 in log of s2
         why: That's what the paper's leader does, but ZooKeeper's never fetches a history. It turns s3 away.
       Make s3 discard the 9:
-        when: 1.3 not in log of s3
-        why: Without a quorum of promises, s2 can't know that the 9 wasn't committed. It turns s3 away.
+        when: 1.3 not in log of s3 && never s2 noted follower-ahead
+        why: That comes later. Without a quorum of promises, s2 can't know that the 9 wasn't committed, so it turns s3 away.
       Refuse to lead s3:
         when: once s2 noted follower-ahead
-        why: For all s2 knows, the 9 was committed. It turns s3 away.
-    until: once s2 noted follower-ahead
+        why: For all s2 knows, the 9 was committed, so it turns s3 away. The paper's leader would fetch s3's history instead.
+    until: all serving
     after: >
-      The most recent history has to win.
-      That means the highest currentEpoch in the quorum, and then the highest zxid. The paper's leader fetches that history. ZooKeeper saves
-      the transfer by electing the server that already has it.
+      The quorum's most recent history wins.
+      Once s1 has promised, s2 knows that a whole quorum lacks the 9, so it was never committed. When s3 returns, s2 can safely make it
+      discard the 9.
   - say: >
       Make two servers propose the same epoch.
       We've started over and killed s3. s2 has just picked epoch 2, but its LEADERINFO is stuck on the way to s1. Kill and start servers so
       that s3 becomes the leader of epoch 2.
     show: [s2, s3]
     rewind: 1
-    draw: [epoch, acceptedEpoch, phases]
     setup: [{ hold: { type: LEADERINFO, from: s2, to: s1 } }, { kill: s3 }, { until: LEADERINFO from s2 to s1 in flight }]
     par: 2
     allow: [kill, start]
@@ -161,7 +164,7 @@ beats:
     lost:
       s2 got a quorum of promises for epoch 2, so nobody else can lead it.: s2 has currentEpoch 2
       A server in the new quorum had already accepted epoch 2, so the leader picked 3.: [s1 has acceptedEpoch 3, s3 has acceptedEpoch 3]
-    hint: s3 picks its epoch from the reports of one quorum. Which servers have never heard of epoch 2?
+    hint: s3 picks its epoch from the reports of one quorum. Which servers have never heard of epoch 2? After your moves, give s1 5 s to time out.
     do: [{ kill: s2 }, { start: s3 }]
     solution: Kill s2 and start s3, so that the new quorum consists of the two servers whose acceptedEpoch is still 1.
     wrong:

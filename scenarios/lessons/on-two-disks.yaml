@@ -20,7 +20,7 @@ beats:
       The new leader's log is the initial history of its epoch, and its followers' logs have to match it. To give it some work, we'll let s1
       miss a write, and then kill the leader.
     show: [s1, s3]
-    draw: [zxid, epoch, log, sync, phases]
+    figure: handshake
     button: Kill s1, write 7, and kill s3
     do:
       - kill: s1
@@ -50,9 +50,7 @@ beats:
       NEWLEADER ends the history.
       It means: that was everything, so make it yours. Before s1 acks, it has to save two things to disk, the history and currentEpoch 2.
     show: s1
-    withhold: [panes]
     stress: [epoch]
-    panes: [protocol]
     do:
       - hold: { type: ACK, from: s1, to: s2 }
       - release: { type: DIFF, from: s2, to: s1 }
@@ -70,7 +68,6 @@ beats:
       It has now saved the epoch too, and we're about to deliver its ack, which the paper calls ACK-LD. s3 is still down.
     show: [s1, s2]
     setup: [{ until: once s1 noted learner-acked-newleader }, { wait: 5ms }]
-    panes: [protocol]
     do: { release: { type: ACK, from: s1, to: s2 } }
     ask: What will s2 do?
     answers:
@@ -94,7 +91,6 @@ beats:
       kill all three servers.
     show: s3
     rewind: 1
-    draw: [zxid, epoch, log]
     button: Log the 9 and crash
     do: [{ cut: s3 > rest }, { alice: set /note "Meet Bob at 9" }, { until: s3 has synced 1.3 }, { kill: all }, { heal: all }]
     until: 10ms
@@ -118,18 +114,18 @@ beats:
       epoch. That's two disks out of three.
     show: [s1, s3]
     do: [{ start: 's1, s3' }, { until: s1 has synced 1.3 }, { kill: 's1, s3' }]
-    ask: Will the 9 be committed?
+    ask: Could the 9 still be lost after that?
     answers:
-      Yes, a majority has it:
+      No, a majority has it on disk:
         when: once s3 noted established
-        why: Having it isn't acking it. s1 never acked the proposal in epoch 1, or NEWLEADER in epoch 3, so no client has seen the 9.
-      No, having it isn't enough:
+        why: Having it isn't acking it. s1 never acked the proposal in epoch 1, or NEWLEADER in epoch 3, so the 9 isn't committed, and no client has seen it.
+      Yes, it isn't committed:
         when: never s3 noted established
         why: s1 never acked the proposal in epoch 1, or NEWLEADER in epoch 3. The 9 is still undecided, and no client has seen it.
     until: 10ms
   - say: >
-      Uncommitted doesn't mean doomed.
-      All three servers are down. We'll restart s1 and s3, and this time we'll let them finish.
+      s1 and s3 try again.
+      All three servers are down, and the 9 isn't committed. We'll restart s1 and s3, and this time we'll let them finish.
     show: [s1, s3]
     do: { start: 's1, s3' }
     ask: What will the note say?
@@ -147,7 +143,6 @@ beats:
       run all three at once.
     show: [s1, s2, s3]
     rewind: 8
-    draw: [zxid, epoch, log, votes, sync, invariants]
     stress: [epoch]
     allow: [start, kill]
     goal:

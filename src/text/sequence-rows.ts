@@ -206,7 +206,7 @@ function packetDetail(packet: Parameters<typeof packetWords>[0]): string {
       // A learner that had accepted this epoch before sends -1, and doesn't count toward the quorum.
       return `${packet.currentEpoch === -1 ? 'I had accepted it already' : 'I promise to ignore older epochs'}. I’m at zxid ${zxidText(Math.max(0, packet.zxid))}`;
     case 'NEWLEADER':
-      return `epoch ${epochOf(packet.zxid)}`;
+      return `that’s epoch ${epochOf(packet.zxid)}’s history`;
     case 'UPTODATE':
       return 'you may serve clients';
     case 'SNAPDATA':

@@ -12,6 +12,20 @@ import { findChromium } from './chromium.ts';
 import { INTERACTS } from './long-reasons.ts';
 import { dropText, region, skipStills, workbench } from './workbench.ts';
 
+const PROTOCOL_LESSON = `name: Protocol
+clients: [{ name: alice, servers: s3 }]
+script: [until: all serving, kill: s1, alice: create /a, kill: s3]
+begin: s3 is down
+beats:
+  - say: We'll restart s1.
+    panes: [protocol]
+    withhold: [panes]
+    do: { start: s1 }
+    ask: Which will it save first?
+    answers: { The history: s1 has currentEpoch 1, The epoch: otherwise }
+    until: s1 has synced 1.2
+`;
+
 const link = (page: Page, name: string): Locator => page.getByRole('link', { name, exact: true }).first();
 const press = (page: Page, name: string | RegExp): Promise<void> => page.getByRole('button', { name }).first().click();
 
@@ -169,8 +183,8 @@ suite('browser', findChromium(), (chromium) => {
 
   inFullRun(() => {
     test("Protocol shows a follower saving the leader's history under Synchronization", async () => {
-      const page = await open(lessonAddress('lessons/on-two-disks', 3));
-      await skipStills(page);
+      const page = await open(lessonAddress('lessons/on-two-disks', 1));
+      await dropText(page, PROTOCOL_LESSON);
       await page.getByRole('button', { name: 'The history' }).waitFor();
       // The pane's rules would answer the question.
       expect(await page.locator('.lesson-panes').count()).toBe(0);

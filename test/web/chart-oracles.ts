@@ -151,6 +151,8 @@ function* compareSaves({ rows, lines }: SequenceChart, row: ChartRow, { events }
     const saved = events[event - 1]!;
     const last = events.slice(0, event - 1).findLast(({ node, thread }) => node === saved.node && thread === saved.thread)!.effect;
     const values = notesOf(saved).map((note) => ('epoch' in note ? String(note.epoch) : 'zxid' in note ? zxidText(note.zxid ?? 0) : ''));
+    // A log's fsync ends without a note, and covers what was logged before it began.
+    if (saved.effect?.type === 'fsync' && saved.thread === -1) values.push(...lastLogged(events.slice(0, saved.cause), saved.node));
     if (!lines[line]!.nodes.includes(saved.node) || !values.includes(value)) yield `didn't save ${kind} ${value}`;
     if (kind !== 'history' && (last?.type !== 'rename' || last.to !== kind)) yield `has ${kind} only in memory`;
 
@@ -159,6 +161,11 @@ function* compareSaves({ rows, lines }: SequenceChart, row: ChartRow, { events }
     const isAlone = lines[line]!.nodes.length === 1 && lines[line]!.role !== 'leader';
     if (isAlone && rows.some(isMisplaced)) yield `has ${kind} out of order`;
   }
+}
+
+function lastLogged(events: readonly TraceEvent[], node: number): string[] {
+  const notes = events.filter((each) => each.node === node).flatMap((each) => notesOf(each));
+  return notes.flatMap((note) => (note.type === 'logged' ? zxidText(note.zxid) : [])).slice(-1);
 }
 
 /** Without a bug, a follower saves acceptedEpoch before it promises. */

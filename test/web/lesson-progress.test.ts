@@ -104,6 +104,10 @@ test('links still count the steps that were cut from a lesson', () => {
   expect(parseLessonProgress('told-0.-1.-1.900.10.20', id)).toMatchObject({ beat: 0, phase: 'over' });
 });
 
+test("a lesson's earlier text has the same steps cut", () => {
+  expect(['lessons', 'earlier'].map((folder) => parseStepAddress('8', `${folder}/an-epoch-nobody-led`)!.beat)).toEqual([6, 6]);
+});
+
 test("the reader can't act while a challenge's solution is playing", () => {
   const run = { beats: [{ isGoal: true, allow: null }] } as unknown as State['run'];
   const objections = ['running-1.-1.-1.0.0', 'running-0.0.-1.0.0'].map((progress) =>

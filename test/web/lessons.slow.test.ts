@@ -39,7 +39,7 @@ const ABOUT_A_MOMENT: Record<string, number[]> = {
   '08-bob-in-the-rain': [2],
   'half-a-menu': [6],
   'your-own-recipe': [8],
-  'an-epoch-nobody-led': [1, 2, 3, 6],
+  'an-epoch-nobody-led': [1, 2, 3],
   'on-two-disks': [3],
   'a-cafe-in-every-city': [4],
 };
@@ -220,9 +220,9 @@ test("a link from before lesson 9 slowed s3's clock opens the old text", () => {
   expect(names).toEqual(['earlier', 'earlier', 'lessons', 'lessons'].map((folder) => `${folder}/08-bob-in-the-rain`));
 });
 
-test('a link from before Bob tried his old session in lesson 14 opens the old text', () => {
-  const names = ['0.12.0', '0.13.0'].map((version) => resolveLinkedName('lessons/11-the-table-by-the-window', version));
-  expect(names).toEqual(['earlier', 'lessons'].map((folder) => `${folder}/11-the-table-by-the-window`));
+test.for(['11-the-table-by-the-window', 'an-epoch-nobody-led'])('a link from before a step of %s ran on opens the old text', (name) => {
+  const names = ['0.12.0', '0.13.0'].map((version) => resolveLinkedName(`lessons/${name}`, version));
+  expect(names).toEqual(['earlier', 'lessons'].map((folder) => `${folder}/${name}`));
 });
 
 describe('lessons of an earlier course', () => {
@@ -237,7 +237,7 @@ describe('lessons of an earlier course', () => {
   });
 
   test('still open under their old names', async () => {
-    expect(earlier).toHaveLength(18);
+    expect(earlier).toHaveLength(19);
     fillLibrary(Object.fromEntries(SHIPPED));
     const title = findScenario('lessons/05-two-who-think-they-lead')?.title;
     expect(title).toContain('lead');

@@ -5,15 +5,15 @@ import { useLayoutEffect, useState, useSyncExternalStore, type RefObject } from 
 const TOLERANCE = 0.5;
 
 /** Returns the lowest level at which the element's children fit inside it. `content` must change whenever they or their room do. */
-export function useFittingLevel(ref: RefObject<Element | null>, content: string, levelMax: number): number {
+export function useFittingLevel(ref: RefObject<Element | null>, content: string, levelMax: number, overflows = isOverflowing): number {
   const fontStatus = useSyncExternalStore(subscribeToFonts, () => document.fonts.status);
   const key = `${fontStatus} ${content}`;
   const [tried, setTried] = useState({ key, level: 0 });
   const level = tried.key === key ? tried.level : 0;
 
   useLayoutEffect(() => {
-    if (level < levelMax && ref.current !== null && isOverflowing(ref.current)) setTried({ key, level: level + 1 });
-  }, [ref, key, level, levelMax]);
+    if (level < levelMax && ref.current !== null && overflows(ref.current)) setTried({ key, level: level + 1 });
+  }, [ref, key, level, levelMax, overflows]);
   return level;
 }
 

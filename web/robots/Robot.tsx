@@ -12,7 +12,8 @@ interface Props {
   readonly isProspective?: boolean;
   /** The middle of its top edge. */
   readonly at: Point;
-  readonly width: number;
+  /** Without it, its stylesheet decides. */
+  readonly width?: number;
   readonly looksAt?: Point | undefined;
   readonly className?: string;
   /** Something that it holds up beside its head. */
@@ -30,7 +31,7 @@ export function RobotFigure(props: Props): ReactElement {
   const far = Math.hypot(dx, dy) || 1;
   const gaze = power === 'on' ? `${(dx / far) * 0.4}em ${(dy / far) * 0.3}em` : '0';
   return (
-    <div className={`robot ${className}`} data-name={name} data-power={power} style={{ left: at.x - width / 2, top: at.y, width }}>
+    <div className={`robot ${className}`} data-name={name} data-power={power} style={{ left: at.x - (width ?? 0) / 2, top: at.y, width }}>
       <div className={isLeader ? 'robot-head crowned' : props.isProspective === true ? 'robot-head prospective' : 'robot-head'}>
         <svg viewBox="0 0 36 22" aria-hidden="true">
           <path d="M3 21L0 4l10 7L18 0l8 11 10-7-3 17z" />

@@ -38,11 +38,7 @@ export function ServerRobot({ server, focus, election, hiddenZnodes, rowsMax, ..
   return (
     <RobotFigure
       {...place}
-      name={name}
-      caption={serverCaption(server)}
-      power={isRunning ? 'on' : role}
-      isLeader={role === 'leader' && !isProspectiveLeader(server)}
-      isProspective={isProspectiveLeader(server)}
+      {...robotState(server)}
       sign={acks === null ? ballot : <AckSign acks={acks} isStressed={focus.stress.includes('acks')} />}
       remarks={statusLabels(server, focus, candidate)}
     >
@@ -66,6 +62,36 @@ export function ServerRobot({ server, focus, election, hiddenZnodes, rowsMax, ..
       <EpochAndZxid server={server} focus={focus} />
     </RobotFigure>
   );
+}
+
+/** A server with only what's on its disk: the end of its log, and both epochs. */
+export function DiskRobot({ server, focus, ...place }: Pick<Props, 'server' | 'focus' | 'className' | 'button'>): ReactElement {
+  const onDisk: StepFocus = { ...focus, draw: ['log', 'zxid'] };
+  return (
+    <div className="disk-robot">
+      <RobotFigure {...place} {...robotState(server)} at={{ x: 0, y: 0 }}>
+        <div className="robot-log">
+          {visibleLogEntries(server, onDisk).map((entry) => (
+            <LogEntryView key={entry.zxid + entry.state} entry={entry} focus={onDisk} isNew={false} />
+          ))}
+        </div>
+        <EpochAndZxid server={server} focus={{ ...onDisk, draw: ['acceptedEpoch', 'epoch'] }} />
+      </RobotFigure>
+    </div>
+  );
+}
+
+function robotState(
+  server: LessonServer,
+): Pick<ComponentProps<typeof RobotFigure>, 'name' | 'caption' | 'power' | 'isLeader' | 'isProspective'> {
+  const { name, role } = server;
+  return {
+    name,
+    caption: serverCaption(server),
+    power: role === 'down' || role === 'off' ? role : 'on',
+    isLeader: role === 'leader' && !isProspectiveLeader(server),
+    isProspective: isProspectiveLeader(server),
+  };
 }
 
 function statusLabels(server: LessonServer, focus: StepFocus, candidate: ElectionCandidate | undefined): string[] {

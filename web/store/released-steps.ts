@@ -38,6 +38,7 @@ function parsePlace(text: string): StepPlace {
 /** Steps that were cut. Links and saved progress still count them, so a stored number keeps its meaning. */
 const CUT_STEPS: ReadonlyMap<string | null, readonly number[]> = new Map([
   ['lessons/an-epoch-nobody-led', [7]],
+  ['earlier/an-epoch-nobody-led', [7]],
   ['lessons/why-not-paxos', [2, 6]],
   ['lessons/a-cafe-in-every-city', [7, 8, 9]],
 ]);

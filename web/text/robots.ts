@@ -150,6 +150,12 @@ export const DIAGRAM_TEXT = {
   violated: (id: string, title: string) => `✕ ${VIOLATIONS[id] ?? `Invariant violated: ${title}`} (${id})`,
 } as const;
 
+export const HANDSHAKE_TEXT = {
+  rows: 'Messages and saves, in order',
+  paper: 'In the paper',
+  route: (from: string, to: readonly string[]) => `${from} to ${to.join(' and ')}:`,
+} as const;
+
 export const THUMBNAIL_TEXT = {
   vote: (candidate: string) => `for ${candidate}`,
   ticket: (number: number) => `lock-${number}`,

@@ -1,9 +1,10 @@
-/** The sequence chart of Story's open row, of a selected write, or of the exchange at the cursor. */
+/** The sequence chart of Story's open row, of a selected write, or of the exchange at the cursor, and a lesson's handshake. */
 import { makeNameLookup } from '../../src/ensemble/names.ts';
 import { traceRowAt } from '../../src/ensemble/trace.ts';
 import { packetsInFlight } from '../../src/kernel/network-faults.ts';
 import type { InFlight } from '../../src/kernel/network-state.ts';
 import { checkpointsOf } from '../../src/simulation/simulation.ts';
+import { handshakeBlocks, type HandshakeBlock } from '../../src/view/lesson/handshake/blocks.ts';
 import type { EventLog } from '../../src/view/record/event-log.ts';
 import { messageSentBy } from '../../src/view/record/transcript.ts';
 import { adjacentExchange, currentExchange, exchangeBegunAt, exchangeOfStep } from '../../src/view/sequence/current-exchange.ts';
@@ -47,9 +48,7 @@ export function chartAtCursor(session: Session, request: ChartRequest): ChartRes
   const { begun = 0, seen = 0, zxid = 0, step = 0, unfolded = [], holdUs = 0 } = request;
   const source = chartSource(session, seen);
   const { eventLog, cursor } = source;
-  const index = indexes.get(eventLog) ?? makeExchangeIndex();
-  indexes.set(eventLog, index);
-  extendIndex(index, source);
+  const index = indexOf(source);
 
   const told = eventLog.live.steps.findLast(({ event }) => event === step);
   const chosen = [index.requests.byZxid.get(zxid), exchangeBegunAt(index, begun)].find(
@@ -61,6 +60,19 @@ export function chartAtCursor(session: Session, request: ChartRequest): ChartRes
   const neighbor = (direction: 1 | -1): ExchangeSpan | null => spanOf(adjacentExchange(index, source, (chart ?? cursor).event, direction));
   // Playback would otherwise get a new result, and draw again, with every frame.
   return { chart, seen: holdUs === 0 ? source.horizon.event : 0, before: neighbor(-1), after: neighbor(1) };
+}
+
+/** A lesson's handshake figure, from the event `since` up to the cursor. */
+export function handshakeAtCursor(session: Session, since: number): HandshakeBlock[] {
+  const source = chartSource(session, 0);
+  return handshakeBlocks(indexOf(source).exchanges, source, since);
+}
+
+function indexOf(source: ChartSource): ExchangeIndex {
+  const index = indexes.get(source.eventLog) ?? makeExchangeIndex();
+  indexes.set(source.eventLog, index);
+  extendIndex(index, source);
+  return index;
 }
 
 function spanOf(exchange: Exchange | undefined): ExchangeSpan | null {

@@ -166,7 +166,7 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
   recordLogHistory(eventLog.logs, ensemble);
   if (record.id <= eventLog.upTo) return;
   eventLog.upTo = record.id;
-  recordTranscript(eventLog.transcript, ensemble.world);
+  recordTranscript(eventLog.transcript, ensemble);
   recordConnectivity(eventLog, ensemble);
   const contact = eventLog.hearings.at(-1);
   if (contact?.event === record.id) indexContact(eventLog.contactsBySession, contact);

@@ -1,10 +1,16 @@
 /** Records the packets and notes from which sequence charts are drawn, in event order. Sorting them into exchanges waits until someone looks. */
 import { notesOf, type EventNote } from '../../actions/note.ts';
+import { peek } from '../../base/parts.ts';
 import type { Item } from '../../base/step.ts';
+import type { Zxid } from '../../base/zxid.ts';
+import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { isServer, serverContextOf } from '../../ensemble/views.ts';
 import { linkOf, otherSide, sideAt } from '../../kernel/link-index.ts';
+import { nodeOf } from '../../kernel/node-index.ts';
 import type { World } from '../../kernel/world.ts';
 import type { ClientPacket, ServerPacket } from '../../zookeeper/server/protocol.ts';
 import { isQuorumPacket, type Notification, type QuorumPacket } from '../../zookeeper/zab/packet.ts';
+import { isTxn } from '../../zookeeper/zab/txn-log.ts';
 import { packetReadByEvent } from '../space-time/arrows.ts';
 import { countUpToEvent, entriesUpTo } from './binary-search.ts';
 
@@ -24,11 +30,14 @@ export interface Message {
   mishap: 'loss' | 'cut' | 'rule' | 'reset' | null;
 }
 
-export interface NotedEvent<Type = EventNote['type']> {
+/** A server notes `log-synced` only when its thread runs again, and a crash can come first. `log-on-disk` is the disk's own event. */
+export type TranscriptNote = EventNote | { readonly type: 'log-on-disk'; readonly zxid: Zxid };
+
+export interface NotedEvent<Type = TranscriptNote['type']> {
   readonly event: number;
   readonly at: number;
   readonly node: number;
-  readonly note: Extract<EventNote, { readonly type: Type }>;
+  readonly note: Extract<TranscriptNote, { readonly type: Type }>;
 }
 
 export type Transcript = (Message | NotedEvent)[];
@@ -45,6 +54,7 @@ const NOTES = new Set<EventNote['type']>([
   'connect-refused',
   'accepted-epoch',
   'epoch-acked',
+  'follower-ahead',
   'sync-plan',
   'truncated',
   'snapshot-done',
@@ -64,7 +74,8 @@ const NOTES = new Set<EventNote['type']>([
 ]);
 
 /** Records the latest event. */
-export function recordTranscript(transcript: Transcript, world: World): void {
+export function recordTranscript(transcript: Transcript, ensemble: Ensemble): void {
+  const { world } = ensemble;
   const { record } = world;
   const { id: event, at, node, effect } = record;
 
@@ -80,11 +91,29 @@ export function recordTranscript(transcript: Transcript, world: World): void {
     else if (note.type === 'packet-dropped') mishap = note.why;
   }
 
+  const zxid = findSyncedZxid(ensemble);
+  if (zxid !== undefined) transcript.push({ event, at, node, note: { type: 'log-on-disk', zxid } });
+
   if (effect?.type !== 'send' || !isCharted(effect.packet)) return;
   const to = findPeer(transcript, world, effect.link, node);
   if (to === undefined) return;
 
   transcript.push({ event, at, from: node, to, link: effect.link, packet: effect.packet, received: 0, receivedAt: 0, mishap });
+}
+
+/** Returns the last transaction that's safe in the files whose fsync the latest event has completed. */
+function findSyncedZxid(ensemble: Ensemble): Zxid | undefined {
+  const { world } = ensemble;
+  const { node, thread, effect } = world.record;
+  if (effect?.type !== 'fsync' || thread !== -1 || !isServer(ensemble, node)) return undefined;
+
+  const { files } = peek(world.parts, nodeOf(world, node).disk);
+  const lastRecords = effect.files.flatMap((file) => {
+    const ref = files.get(file);
+    const synced = ref === undefined ? 0 : peek(world.parts, ref).synced;
+    return synced === 0 ? [] : (serverContextOf(ensemble, node).disk.record(file, synced - 1) ?? []);
+  });
+  return lastRecords.findLast(isTxn)?.zxid;
 }
 
 /** A thread can still write to a connection that's gone. Its packet is lost, and only an earlier message says whom it was for. */

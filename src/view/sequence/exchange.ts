@@ -1,12 +1,11 @@
 /** An exchange is the messages and notes that one sequence chart draws. */
-import type { EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { traceRowAt, type Trace, type TraceRow } from '../../ensemble/trace.ts';
 import type { InFlight } from '../../kernel/network-state.ts';
 import { entriesUpTo } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
-import type { Message, NotedEvent } from '../record/transcript.ts';
+import type { Message, NotedEvent, TranscriptNote } from '../record/transcript.ts';
 
 export interface Moment {
   readonly event: number;
@@ -48,7 +47,7 @@ export function exchangeUpTo(exchange: Exchange, id: number): Exchange {
   return { ...exchange, messages: entriesUpTo(messages, id), notes: entriesUpTo(notes, id), watches: entriesUpTo(watches, id) };
 }
 
-export function notesOfType<Type extends EventNote['type']>({ notes }: Exchange, type: Type): NotedEvent<Type>[] {
+export function notesOfType<Type extends TranscriptNote['type']>({ notes }: Exchange, type: Type): NotedEvent<Type>[] {
   return notes.filter((each): each is NotedEvent & NotedEvent<Type> => each.note.type === type);
 }
 

@@ -21,6 +21,11 @@ const HANDSHAKE = new Set([
 /** With more learners than this, each kind of message has one row, with its count. */
 const LEARNERS_MAX = 6;
 
+/** The other messages of a handshake are what a DIFF or a SNAP carries. */
+export function isHandshakeStep({ packet }: Message): boolean {
+  return HANDSHAKE.has(packet.type);
+}
+
 export function isHello({ packet: { type } }: Message): boolean {
   return type === 'FOLLOWERINFO' || type === 'OBSERVERINFO';
 }
@@ -34,18 +39,20 @@ export function isSyncHeader({ packet: { type } }: Message): boolean {
 }
 
 export function handshakeRows(exchange: Exchange, messages: readonly Message[], dividers: readonly Row[], source: ChartSource): Row[] {
-  const steps = messages.filter(({ packet }) => HANDSHAKE.has(packet.type));
+  const steps = messages.filter(isHandshakeStep);
   const cargo = groupByKey(
-    messages.filter(({ packet }) => !HANDSHAKE.has(packet.type)),
+    messages.filter((each) => !isHandshakeStep(each)),
     ({ link }) => String(link),
   );
   const cargoOf = (header: Message): readonly Message[] => cargo.find(([{ link }]) => link === header.link) ?? [];
 
   const isCounted = isCrowded(exchange);
-  const batches = isCounted ? groupByKind(exchange, steps) : batchMessages(steps, dividers, (message) => describe(message, source).join());
+  const batches = isCounted
+    ? groupByKind(exchange, steps)
+    : batchMessages(steps, dividers, (message) => describeStep(message, source).join());
 
   return batches.map((batch) => {
-    const row = messageRow(batch, isCounted ? describeAll(batch, source) : describe(batch[0], source));
+    const row = messageRow(batch, isCounted ? describeAll(batch, source) : describeStep(batch[0], source));
     const packets = isSyncHeader(batch[0]) ? batch.flatMap(cargoOf).sort((a, b) => a.event - b.event) : [];
     const parts = packets.map((each) => messageRow([each], packetWords(each.packet)));
     return { ...row, messages: [...batch, ...packets], parts };
@@ -66,12 +73,12 @@ function groupByKind(exchange: Exchange, steps: readonly Message[]): Readonly<Ba
 
 /** Quotes the messages only if they all say the same. */
 function describeAll(batch: Readonly<Batch>, source: ChartSource): RowWords {
-  const [name, detail] = describe(batch[0], source);
-  const isUnanimous = batch.every((message) => describe(message, source)[1] === detail);
+  const [name, detail] = describeStep(batch[0], source);
+  const isUnanimous = batch.every((message) => describeStep(message, source)[1] === detail);
   return FACT_TEXT.counted([name, isUnanimous ? detail : ''], batch.length);
 }
 
-function describe(message: Message, { eventLog }: ChartSource): RowWords {
+export function describeStep(message: Message, { eventLog }: ChartSource): RowWords {
   const { packet, link } = message;
   const sync = packet.type === 'ACK' || isSyncHeader(message) ? eventLog.live.syncs.findLast((each) => each.link === link) : undefined;
   if (sync === undefined) return packetWords(packet);

@@ -55,10 +55,10 @@ function describeSave({ event, note }: NotedEvent, { trace }: ChartSource): Pick
       const isOnDisk = traceRowAt(trace, event)?.kind.startsWith('epoch-written') === true;
       return isOnDisk ? { kind: note.type === 'accepted-epoch' ? 'acceptedEpoch' : 'currentEpoch', value: String(note.epoch) } : null;
     }
-    case 'log-synced':
+    case 'log-on-disk':
     case 'truncated':
     case 'snapshot-done':
-      return 'isSkipped' in note ? null : { kind: 'history', value: zxidText(note.zxid) };
+      return { kind: 'history', value: zxidText(note.zxid) };
     default:
       return null;
   }

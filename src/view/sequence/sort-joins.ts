@@ -58,12 +58,13 @@ export function sortJoinNote(sorter: JoinSorter, noted: NotedEvent, steps: reado
       if (own !== undefined) joining.set(node, own);
       return own;
     case 'epoch-acked':
+    case 'follower-ahead':
     case 'sync-plan':
     case 'newleader-acked':
       return own;
     case 'accepted-epoch':
     case 'current-epoch':
-    case 'log-synced':
+    case 'log-on-disk':
     case 'truncated':
     case 'snapshot-done':
       return joining.has(node) ? own : undefined;

@@ -71,6 +71,8 @@ export function sortRequestNote(sorter: RequestSorter, noted: NotedEvent, causeO
       );
       return logged.filter((zxid) => zxid <= note.zxid && epochOf(zxid) === epochOf(note.zxid)).map((zxid) => byZxid.get(zxid));
     }
+    case 'log-on-disk':
+      return unsynced.get(node)?.includes(note.zxid) === true ? [byZxid.get(note.zxid)] : [];
     case 'committed':
       return [byZxid.get(note.zxid)];
     case 'delivered':

@@ -179,7 +179,7 @@ function findCurrent(rows: readonly Row[], { cursor }: ChartSource): number {
   return isWaiting ? next : reached;
 }
 
-function arrowState(message: Message, seenUpTo: number, source: ChartSource): ArrowState {
+export function arrowState(message: Message, seenUpTo: number, source: ChartSource): ArrowState {
   if (isLate(message, source)) return 'late';
   if (isRead(message, source.horizon.event)) return isRead(message, seenUpTo) ? 'received' : 'flying';
 
@@ -206,7 +206,7 @@ function placeArrows({ messages }: Row, lineOf: ReadonlyMap<number, number>, see
   return [...arrows.values()];
 }
 
-function describeTrouble({ messages }: Row, source: ChartSource): string {
+export function describeTrouble({ messages }: Pick<Row, 'messages'>, source: ChartSource): string {
   const { horizon, names } = source;
   // The barrier says it all, and an election has no room to repeat it with each vote.
   const isVote = messages[0]?.packet.type === 'NOTIFICATION';

@@ -11,6 +11,7 @@ import { sessionAt } from '../moment.ts';
 vi.stubGlobal('location', { search: '', hash: '' });
 const { parseEmbedParameter } = await import('../../../web/store/embed.ts');
 const { isPaneVisible, tabGroups } = await import('../../../web/store/visible-panes.ts');
+const { parseLessonProgress } = await import('../../../web/run/lesson-progress.ts');
 vi.unstubAllGlobals();
 
 const RELEASED_EMBEDS =
@@ -99,4 +100,12 @@ test.for([
 test("a page's address can hold any ID", () => {
   const id = 'labs/a b+c&d=%#é';
   expect(routeOf(addressOf('docs', id))).toEqual({ page: 'docs', id });
+});
+
+test("a presented lesson's panes follow the run, but a presented scenario has none", () => {
+  const route = { ...INITIAL_STATE.route, page: 'workbench' } as const;
+  const run = { beats: [{ figure: 'logs', panes: ['console'] }] } as unknown as State['run'];
+  const lessonProgress = parseLessonProgress('told-0.-1.-1.0.0', null);
+  expect(visible({ route, isProjecting: true, run, lessonProgress }).toSorted()).toEqual(['console', 'logs']);
+  expect(visible({ route, isProjecting: true })).toEqual([]);
 });

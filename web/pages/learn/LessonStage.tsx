@@ -77,7 +77,7 @@ export function LessonStage({ progress, beat, run, Pane }: Props): ReactElement 
         />
       )}
       {beat.figure !== 'servers' && beat.figure !== 'clients' && (
-        <StepFigure beat={beat} Pane={Pane} viewModel={robots} focus={focus} time={time} buttonOf={buttonOf} />
+        <StepFigure beat={beat} Pane={Pane} viewModel={robots} focus={focus} time={time} answers={clickable.flat()} buttonOf={buttonOf} />
       )}
       {menu !== null && (
         <EnsembleContextMenu key={JSON.stringify(menu)} subject={menu} triggerRef={trigger} onClose={() => setMenu(null)} />

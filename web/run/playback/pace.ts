@@ -43,7 +43,7 @@ export function advancePlayback(
   ms: number,
 ): { readonly time: number; readonly isFast: boolean } {
   const timeAt = (pace: number): number => shown + (pace * ms) / 1000;
-  const drawn = figure === 'servers' || figure === 'ensemble' ? messages : [];
+  const drawn = figure === 'servers' || figure === 'ensemble' || figure === 'handshake' ? messages : [];
   const pace = playbackSpeed(cursor, drawn, shown, speed);
   const time = pace > speed ? Math.max(shown, Math.min(timeAt(pace), cursor.nextAt ?? shown)) : timeAt(speed);
   // A figure of the clients has no reason to stop at every heartbeat, so a wait speeds up until it runs in real time.
@@ -57,11 +57,12 @@ let last = { evidence: '', since: 0 };
 
 /**
  * Pauses a lesson briefly whenever a write changes state, so that logging, fsync, commit, and reply are separate moments. A figure of the
- * clients shows only the reply. `now` is in real milliseconds.
+ * clients shows only the reply, and a handshake also each saved epoch. `now` is in real milliseconds.
  */
 export function shouldHoldPlayback({ servers, clients }: LessonViewModel, figure: StepFigure | undefined, now: number): boolean {
   const writes = figure === 'clients' ? [] : servers.map(({ entries }) => entries.map(({ zxid, state }) => zxid + state));
-  const evidence = JSON.stringify([writes, clients.map(({ news }) => news.at(-1)?.event)]);
+  const epochs = figure === 'handshake' ? servers.map(({ acceptedEpoch, epoch }) => [acceptedEpoch, epoch]) : [];
+  const evidence = JSON.stringify([writes, epochs, clients.map(({ news }) => news.at(-1)?.event)]);
   if (evidence !== last.evidence) last = { evidence, since: now };
   return now - last.since < DWELL_MS;
 }

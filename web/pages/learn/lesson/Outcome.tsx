@@ -14,17 +14,24 @@ import { smartQuotes, type LessonStepProps } from './step.ts';
 
 const StepExperiment = lazy(async () => ({ default: (await import('./StepExperiment.tsx')).StepExperiment }));
 
+/** On a phone, scrolling to the outcome takes the stage out of view, so the run's last picture stays this long first. */
+const LINGER_MS = 1200;
+
 export function StepOutcome({ progress, beat }: LessonStepProps): ReactElement {
   const box = useRef<HTMLDivElement>(null);
   const hasOutcome = progress.phase === 'over' || progress.phase === 'astray' || isChallengeLost({ lessonProgress: progress });
+  const delayMs = useStore(({ isNarrow }) => (isNarrow && progress.phase === 'over' ? LINGER_MS : 0));
   useEffect(() => {
     const element = box.current;
     if (!hasOutcome || element === null) return undefined;
     // An experiment's plot arrives after the text.
     const observer = new ResizeObserver(() => element.scrollIntoView({ block: 'nearest' }));
-    observer.observe(element);
-    return () => observer.disconnect();
-  }, [hasOutcome]);
+    const timer = setTimeout(() => observer.observe(element), delayMs);
+    return () => {
+      clearTimeout(timer);
+      observer.disconnect();
+    };
+  }, [hasOutcome, delayMs]);
   return (
     <div ref={box} className="lesson-outcome">
       <Verdict progress={progress} beat={beat} />
