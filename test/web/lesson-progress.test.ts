@@ -25,7 +25,7 @@ test('every released step has a place in its lesson', () => {
       expect(beats[step - 1]?.[({ start: 'say', end: 'after', before: 'goal' } as const)[at]], `${file} ${step}`).toBeDefined();
     return [released.places.length];
   });
-  expect(counts).toEqual([9, 9, 8, 8, 10, 9, 8, 8, 8, 9, 9, 9, 8, 7, 8]);
+  expect(counts).toEqual([9, 9, 8, 8, 8, 10, 9, 8, 8, 8, 9, 9, 9, 8, 7, 8]);
 });
 
 test('`step-N` counts the released steps, and a number the current ones', () => {
