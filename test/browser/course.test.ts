@@ -10,7 +10,7 @@ import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
 import { INTERACTS } from './long-reasons.ts';
-import { dropText, region, skipStills, workbench } from './workbench.ts';
+import { dropText, region, workbench } from './workbench.ts';
 
 const PROTOCOL_LESSON = `name: Protocol
 clients: [{ name: alice, servers: s3 }]
