@@ -16,7 +16,7 @@ import {
 import { boxContains, curveAround, pointOnCurve, type Point } from '../../web/robots/geometry.ts';
 import { computeLessonLayout } from '../../web/robots/seats.ts';
 import { COURSE_LESSONS } from '../support/course.ts';
-import { messageLabel } from '../../web/text/robots.ts';
+import { messageLabel } from '../../web/text/lesson-stage.ts';
 import { scenesOf, type Scene } from './lesson-player.ts';
 
 const textOf = (id: string): string => readFileSync(`scenarios/${id}.yaml`, 'utf8');

@@ -4,7 +4,7 @@ import { propertyTitle } from '../../src/properties/names.ts';
 import type { MessageGroup } from '../../src/view/lesson/messages.ts';
 import type { LessonViewModel } from '../../src/view/lesson/view-model.ts';
 import { VOTE_FIELDS, type LessonElection } from '../../src/view/lesson/milestones.ts';
-import { DIAGRAM_TEXT, messageLabel } from '../text/robots.ts';
+import { DIAGRAM_TEXT, messageLabel } from '../text/lesson-stage.ts';
 import { visibleElection, visibleMessages, partitionSides, type StepFocus, type QuorumGroups } from './visible-details.ts';
 
 interface Props {

@@ -2,7 +2,8 @@
 import type { ComponentProps, ReactElement } from 'react';
 import type { ClientSession, LessonClient } from '../../src/view/lesson/client-activity.ts';
 import { describeReply, shortenNames, type Reply } from '../text/replies.ts';
-import { CLIENT_TEXT, CLIENT_STATE_CAPTIONS, personName } from '../text/robots.ts';
+import { CLIENT_STATE_CAPTIONS } from '../text/lesson-stage.ts';
+import { CLIENT_TEXT, personName } from '../text/robots.ts';
 import { PersonFigure } from './Person.tsx';
 import { ClientBubble } from './Signs.tsx';
 import { CLIENT_ROWS, visibleClientUpdates, type StepFocus } from './visible-details.ts';

@@ -1,7 +1,8 @@
 /** A lesson's clients side by side, for steps that don't draw the servers as robots. */
 import type { ComponentProps, ReactElement } from 'react';
 import type { LessonClient } from '../../src/view/lesson/client-activity.ts';
-import { DIAGRAM_TEXT, personName } from '../text/robots.ts';
+import { DIAGRAM_TEXT } from '../text/lesson-stage.ts';
+import { personName } from '../text/robots.ts';
 import { clientCaption, ClientFigure } from './ClientFigure.tsx';
 import type { StepFocus } from './visible-details.ts';
 

@@ -2,7 +2,8 @@
 import { useLayoutEffect, useRef, useState, type ComponentProps, type ReactElement, type RefObject } from 'react';
 import type { LessonViewModel } from '../../src/view/lesson/view-model.ts';
 import { useSize } from '../browser/use-size.ts';
-import { DIAGRAM_TEXT, personName } from '../text/robots.ts';
+import { DIAGRAM_TEXT } from '../text/lesson-stage.ts';
+import { personName } from '../text/robots.ts';
 import { LessonCaptions } from './Captions.tsx';
 import { clientCaption, ClientFigure } from './ClientFigure.tsx';
 import { visibleElection, type StepFocus, type QuorumGroups } from './visible-details.ts';

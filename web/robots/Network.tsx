@@ -4,7 +4,7 @@ import type { MessageGroup } from '../../src/view/lesson/messages.ts';
 import type { LessonViewModel, NamePair } from '../../src/view/lesson/view-model.ts';
 import { Icon } from '../browser/icons.tsx';
 import { onTick, shownTime } from '../run/clock.ts';
-import { DIAGRAM_TEXT, messageLabel } from '../text/robots.ts';
+import { DIAGRAM_TEXT, messageLabel } from '../text/lesson-stage.ts';
 import { partitionSides, visibleMessages, type QuorumGroups } from './visible-details.ts';
 import { curveAround, interpolatePoint, pointOnCurve, segmentBetweenBoxes, outlineAround, type Box, type Point } from './geometry.ts';
 import { QuorumOverlapShapes } from './Overlap.tsx';

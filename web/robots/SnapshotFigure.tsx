@@ -1,7 +1,8 @@
 /** One server's tree, its latest snapshot, and the part of its log around that snapshot. */
 import { Fragment, type ReactElement } from 'react';
 import type { LessonServer } from '../../src/view/lesson/view-model.ts';
-import { SERVER_TEXT, SNAPSHOT_TEXT } from '../text/robots.ts';
+import { SNAPSHOT_TEXT } from '../text/lesson-stage.ts';
+import { SERVER_TEXT } from '../text/robots.ts';
 import { ValueCard } from './ValueCard.tsx';
 
 export function SnapshotFigure({ server: { name, znodes, snapshot } }: { readonly server: LessonServer }): ReactElement {

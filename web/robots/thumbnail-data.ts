@@ -1,7 +1,8 @@
 /** Reduces a lesson's view model to what fits in a thumbnail. The fields are plain strings, because thumbnails are stored as JSON. */
 import type { LessonClient } from '../../src/view/lesson/client-activity.ts';
 import type { LessonViewModel, LessonServer } from '../../src/view/lesson/view-model.ts';
-import { DIAGRAM_TEXT, SERVER_TEXT, THUMBNAIL_TEXT } from '../text/robots.ts';
+import { DIAGRAM_TEXT, THUMBNAIL_TEXT } from '../text/lesson-stage.ts';
+import { SERVER_TEXT } from '../text/robots.ts';
 import {
   visibleAcks,
   visibleElection,

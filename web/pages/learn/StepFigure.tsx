@@ -5,7 +5,7 @@ import type { BeatInfo } from '../../protocol/protocol.ts';
 import { ClientRow } from '../../robots/ClientRow.tsx';
 import { SnapshotFigure } from '../../robots/SnapshotFigure.tsx';
 import { mainPaneOf } from '../../store/current-step.ts';
-import { DIAGRAM_TEXT } from '../../text/robots.ts';
+import { DIAGRAM_TEXT } from '../../text/lesson-stage.ts';
 import { HandshakeFigure } from './handshake/HandshakeFigure.tsx';
 import type { PaneView } from './LessonPanes.tsx';
 import './step-figure.css';

@@ -10,7 +10,7 @@ import type { StepFocus } from '../../../robots/visible-details.ts';
 import { useQuery } from '../../../run/use-query.ts';
 import { isRunPlaying } from '../../../store/playback.ts';
 import { useStore } from '../../../store/store.ts';
-import { DIAGRAM_TEXT, HANDSHAKE_TEXT } from '../../../text/robots.ts';
+import { DIAGRAM_TEXT, HANDSHAKE_TEXT } from '../../../text/lesson-stage.ts';
 import { stepStart } from '../step-scope.ts';
 import { RowContent } from './RowContent.tsx';
 import './handshake.css';

@@ -2,7 +2,7 @@
 import type { CSSProperties, ReactElement } from 'react';
 import type { HandshakeRow } from '../../../../src/view/lesson/handshake/blocks.ts';
 import type { LessonServer } from '../../../../src/view/lesson/view-model.ts';
-import { HANDSHAKE_TEXT } from '../../../text/robots.ts';
+import { HANDSHAKE_TEXT } from '../../../text/lesson-stage.ts';
 
 interface Props {
   readonly row: HandshakeRow;
