@@ -82,11 +82,11 @@ test('a new leader without a no-op entry gets an extra write, so that it can com
 test.for([
   [
     'Raft truncates uncommitted entries after a late heartbeat',
-    /> \d+\. s\d deletes entry 3, which s\d has applied\.\n.*a duplicate.*entries: \[\]/,
+    /> \d+\. +s\d deletes entry 3, which s\d has applied\.\n.*a duplicate.*entries: \[\]/,
   ],
-  ['Raft clears votedFor on every AppendEntries', /saves `vote: \[(\d+), s\d\] → \[\1, null\]`[^]*> \d+\. s\d saves `vote: \[\1, null\]/],
+  ['Raft clears votedFor on every AppendEntries', /saves `vote: \[(\d+), s\d\] → \[\1, null\]`[^]*> \d+\. +s\d saves `vote: \[\1, null\]/],
   ['Raft acks entries before persisting them', /It sends `got.*\n.*A crash prevents .* it stores `append/],
-  ['Raft counts votes from an earlier term', /> \d+\. s\d becomes the leader of epoch 3.*\n.*a late message.*term: 2/],
+  ['Raft counts votes from an earlier term', /> \d+\. +s\d becomes the leader of epoch 3.*\n.*a late message.*term: 2/],
   ['Raft overwrites a conflicting entry but keeps those after it', /Its disk still has entry 5/],
   ['Raft applies only the newest committed entry', /It applies entry \d+ right after entry/],
   ['Raft leaves the duplicate table out of the snapshots on its disk', /it finds .*done: \{\}[^]*a retry of c3's request 1: `append y c1`/],

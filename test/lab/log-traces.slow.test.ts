@@ -37,8 +37,9 @@ test(
     const [first = ''] = traces();
     expect(first).toMatch(/-log-1\.trace\.json$/);
     expect(report).toContain(`npx zablab page ${join(out, first)}\n`);
-    const stepsIn = (output: string) => output.match(/\d\.\d{3} s .*/g);
+    const stepsIn = (output: string) => /^ +\d\.\d{3} s [^]*?\n\n/m.exec(output)?.[0].trim().split(/\s+/);
     expect(stepsIn((await zablab(['explain', join(out, first)])).out)).toEqual(stepsIn(report) ?? 'some steps');
+    expect(report.split('\n').filter((line) => line.length > 100 && !line.includes(out))).toEqual([]);
     const text = readFileSync(join(out, first), 'utf8');
     expect(readTrace(text, first).violation?.text).toContain('got no reply');
     expect(text).not.toContain('midwinter');

@@ -13,6 +13,7 @@ import { wholeFileLocation } from '../io/scenario-input.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { readTraceText } from '../io/trace-input.ts';
 import { watchTraceCommand } from '../io/watch-command.ts';
+import { wrapLines } from '../io/wrap-lines.ts';
 import type { ExplainJson } from './explain-json.ts';
 
 const SCENARIO_FLAGS = ['seed', 'set', 'program', 'preset', 'mutate', 'against'] as const;
@@ -40,7 +41,8 @@ export function explainTrace(file: string, flags: TraceFlags, terminal: Terminal
     '',
     `To watch: ${watchTraceCommand(file)}`,
   ];
-  printResult(terminal, flags, { json: storyJson(story, rows), answer: joinLines(answer), rest: joinLines(rest) });
+  const format = (lines: readonly string[]): string => wrapLines(joinLines(lines), terminal.columns);
+  printResult(terminal, flags, { json: storyJson(story, rows), answer: format(answer), rest: format(rest) });
   return EXIT_CODE.ok;
 }
 

@@ -6,6 +6,7 @@ import { withoutRepeatedErrors } from '../../lab/grade.ts';
 import { LOG_LAB } from '../../lab/replicated-log/log-lab.ts';
 import { LAB_TEXT } from '../../text/labs.ts';
 import type { Terminal } from '../io/terminal.ts';
+import { wrapLines } from '../io/wrap-lines.ts';
 import type { GradeJson, GradingReportJson, RetryJson } from './json.ts';
 import { linkOf, quotePath } from './report.ts';
 
@@ -28,11 +29,13 @@ export function formatGrade(grade: GradeJson, files: readonly (string | null)[],
   const views = files.map((file) => (file === null ? [] : [howToViewRun(lab, file)]));
   // Lab 7's details are whole runs, so its few reasons are never folded.
   const isFolded = !style.isDetailed && lab !== LOG_LAB.id;
+  // Its story quotes whole messages, so it's wrapped even in a pipe.
+  const fit = (text: string): string => (lab === LOG_LAB.id && !style.isDetailed ? wrapLines(text, terminal.columns) : text);
 
   const list = items.map((item, i) => {
     const score = formatScore(item, terminal);
     if (i === first) return score;
-    if (!isFolded) return score + formatFeedback(item, item.why, views[i], INDENT);
+    if (!isFolded) return score + fit(formatFeedback(item, item.why, views[i], INDENT));
     // An instructor needs a reason for each deduction.
     return style.isClass && !isPassed(item) ? score + indentLines(item.why.slice(0, 1), INDENT) : score;
   });
@@ -50,7 +53,7 @@ export function formatGrade(grade: GradeJson, files: readonly (string | null)[],
       ? indentLines([...reasons, "That's the run above."], '    ')
       : formatFeedback(mistake, reasons, views[first], '    ');
   const isMore = isFolded && marks.flatMap(({ why }) => why).length > mainReasons(mistake).length;
-  const sections = [points + heading + feedback, list.join(''), indentLines(listAdvice(marks, files, isMore), '  ')];
+  const sections = [points + heading + fit(feedback), list.join(''), indentLines(listAdvice(marks, files, isMore), '  ')];
   return sections.flatMap((section) => (section === '' ? [] : `${section.trimEnd()}\n\n`)).join('');
 }
 

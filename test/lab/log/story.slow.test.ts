@@ -148,7 +148,7 @@ test.for<[string, string, number, string, string, RegExp]>([
     5,
     'm.lastTerm - this.termAt(this.last) || ',
     '',
-    /lastTerm: 1.*\n.*\n.*\n.*ok: true.*\n.*disk held.*\(term 2\)\.\n.*> \d+\. s\d becomes the leader.*but it lacks/,
+    /lastTerm: 1.*\n.*\n.*\n.*ok: true.*\n.*disk held.*\(term 2\)\.\n.*> \d+\. +s\d becomes the leader.*but it lacks/,
   ],
   [
     'a vote that a restart loses',
@@ -156,7 +156,7 @@ test.for<[string, string, number, string, string, RegExp]>([
     3,
     'this.voted = from; this.save();',
     'this.voted = from;',
-    /^Two servers became[^]*\d\. s3 restarts\.\n(?!.*voted)[^]*> \d+\. s3[^]*it sent `vote/,
+    /^Two servers became[^]*\d\. +s3 restarts\.\n(?!.*voted)[^]*> \d+\. +s3[^]*it sent `vote/,
   ],
   [
     'a read from local state',
@@ -172,7 +172,7 @@ test.for<[string, string, number, string, string, RegExp]>([
     5,
     'this.next[from] = Math.min',
     'if (m.ok) this.next[from] = Math.min',
-    /never catches up[^]*shows no reaction\.\n.*ok: false.*\n.*keeps repeating on s\d: \d{3} times/,
+    /never catches up[^]*> \d+\. .*shows no reaction\.\n.*ok: false.*\n.*lacks entry 2.*\n.*keeps repeating on s\d: \d{3} times/,
   ],
   [
     'a heartbeat that sets no timer',
@@ -188,7 +188,7 @@ test.for<[string, string, number, string, string, RegExp]>([
     5,
     'if (m.term < this.term) return ack(false, this.done);',
     '',
-    /never gets a reply[^]*> \d+\. s\d deletes .*has applied.*\n.*`append \{term: 1/,
+    /never gets a reply[^]*> \d+\. +s\d deletes .*has applied.*\n.*`append \{term: 1/,
   ],
   [
     'a Paxos leader that adopts the oldest value',
@@ -204,7 +204,7 @@ test.for<[string, string, number, string, string, RegExp]>([
     5,
     "'p2a' && m.b >= this.promised",
     "'p2a'",
-    /> \d+\. s\d deletes.*\n.*`p2a \{b: 11[^]*disk held `promised: 22`/,
+    /> \d+\. +s\d deletes.*\n.*`p2a \{b: 11[^]*disk held `promised: 22`/,
   ],
 ])('the steps show %s', ([, source, step, found, by, evidence]) => {
   expect(storyText(firstFailure(edited(source, [[found, by]]), step))).toMatch(evidence);

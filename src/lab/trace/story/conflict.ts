@@ -1,7 +1,7 @@
 /** Explains how two different entries came to be applied at one index. */
 import { isRecord } from '../../../scenario/yaml-text.ts';
-import { formatJsonValue } from '../payloads.ts';
-import { isSameEntry, trackEntry } from './copies.ts';
+import { entryEpoch, formatJsonValue } from '../payloads.ts';
+import { differingEntries, isSameEntry, trackEntry } from './copies.ts';
 import { changesDisk, changesLog, isEqual } from './disk-change.ts';
 import { electionSteps, kindOf, senderOf } from './elections.ts';
 import { entrySteps } from './entry-steps.ts';
@@ -31,10 +31,11 @@ export function explainConflict(history: History, end: Moment): Findings | null 
     ...side,
     entry: trackEntry(history, side.name, index, side.value),
   }));
-  const steps = sides.flatMap(({ moment, name, value, entry }) => [
-    ...stepAt(moment, ...appliedNotes(moment, index, name, value)),
+  const [firstSteps = [], secondSteps = []] = sides.map(({ moment, name, value, entry }) => [
+    appliedStep(moment, index, name, value),
     ...entrySteps(history, entry, moment, end, 'apply'),
   ]);
+  const steps = [...firstSteps, ...withoutConsequences(firstSteps, secondSteps, end)];
 
   const mismatches = sides.flatMap(({ moment }) => mismatchSteps(history, moment, index));
   const isExplained = steps.some(({ isDanger }) => isDanger === true) && history.moments.some(isElection) && end.disk.log !== null;
@@ -66,12 +67,28 @@ function differingPart(own: unknown, other: unknown): unknown {
   return Object.fromEntries(fields.map(([key, value]) => [key, differingPart(value, other[key])]));
 }
 
-function appliedNotes({ disk, epoch }: Moment, index: number, name: string, value: unknown): string[] {
+/** Once the first entry is in danger, how the second one spreads is no cause. It's enough to see it reach the server that applies it. */
+function withoutConsequences(first: readonly Step[], second: readonly Step[], end: Moment): readonly Step[] {
+  const dangers = first.filter(({ isDanger }) => isDanger === true);
+  if (dangers.length === 0) return second;
+
+  const isEarlier = (moment: Moment): boolean => dangers.every((danger) => moment.number < danger.moment.number);
+  const setsScene = ({ moment, isRoutine }: Step): boolean => isRoutine === true && (isEarlier(moment) || moment.node === end.node);
+  return second.filter((step) => step.moment === end || step.cites !== undefined || setsScene(step));
+}
+
+/** A list of steps needs the entry only if the disk has another, or if it's from an epoch other than the one that the server won. */
+function appliedStep(moment: Moment, index: number, name: string, value: unknown): Step {
+  const { disk, epoch } = moment;
   const stored = disk.log?.get(index);
   const led = epoch === null ? '' : ` The last epoch that it won is ${epoch}.`;
-  if (stored === undefined) return [`Its entry ${index} is ${name}.${led}`];
-  if (isSameEntry(stored.value, value)) return [`Its entry ${index} is ${entryText(stored.value)}.${led}`];
-  return [`It applies ${name} as entry ${index}, but its disk has ${entryText(stored.value)} there.${led}`];
+  if (stored !== undefined && !isSameEntry(stored.value, value)) {
+    return { moment, notes: [`It applies ${name} as entry ${index}, but its disk has ${entryText(stored.value)} there.${led}`] };
+  }
+
+  const note = `Its entry ${index} is ${stored === undefined ? name : entryText(stored.value)}.${led}`;
+  const isInherited = epoch !== null && (entryEpoch(stored?.value ?? value) ?? epoch) !== epoch;
+  return { moment, notes: isInherited ? [note] : [], details: [note], isRoutine: true };
 }
 
 /** Finds where a server heard from the one that made it apply, and kept an entry that differs from the sender's. */
@@ -81,12 +98,15 @@ function mismatchSteps(history: History, apply: Moment, index: number): Step[] {
     .filter(isReceipt)
     .filter((receipt) => senderOf(receipt) === senderOf(apply) && (kindOf(receipt) === kindOf(apply) || changesLog(receipt.change)));
   const steps = receipts.flatMap((receipt) => {
-    const [own, theirs] = [receipt, receipt.arrival.sender].map(({ disk }) => disk.log?.get(index));
-    if (own === undefined || theirs === undefined || isSameEntry(own.value, theirs.value)) return [];
-    return stepAt(
-      receipt,
-      `Its log now has ${entryText(own.value)} as entry ${index}, where ${senderOf(receipt)} had ${entryText(theirs.value)}.`,
+    const differences = differingEntries(receipt.disk, receipt.arrival.sender.disk);
+    const disputed = differences.find((each) => each.index === index);
+    if (disputed === undefined) return [];
+
+    // The message's entries follow the last difference, so that's the one that the server should have noticed.
+    const notes = [...new Set([differences.at(-1) ?? disputed, disputed])].map(
+      (each) => `Its log now has ${entryText(each.own)} as entry ${each.index}, where ${senderOf(receipt)} had ${entryText(each.theirs)}.`,
     );
+    return stepAt(receipt, ...notes);
   });
   if (steps.at(-1)?.moment !== apply) return [];
   return [...steps.slice(0, 1), ...steps.filter(({ moment }) => changesLog(moment.change)).slice(0, 2), ...steps.slice(-1)];

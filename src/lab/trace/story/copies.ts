@@ -28,17 +28,27 @@ export function isSameEntry(a: unknown, b: unknown): boolean {
   return isSameRequest(a, b) && (one === null || other === null || one === other);
 }
 
+/** The indexes at which both logs have an entry, but not the same one. */
+export function differingEntries(one: DiskContents, other: DiskContents): { index: number; own: unknown; theirs: unknown }[] {
+  return [...(one.log ?? [])].flatMap(([index, { value: own }]) => {
+    const theirs = other.log?.get(index);
+    return theirs === undefined || isSameEntry(own, theirs.value) ? [] : [{ index, own, theirs: theirs.value }];
+  });
+}
+
+/** Whether an entry occurs anywhere in a program's data, such as a message. */
+export function holdsEntry(data: unknown, entry: unknown): boolean {
+  const command = entryCommand(entry);
+  if (command !== null && command !== 'get') return writesIn(data).includes(command);
+  return typeof entry === 'object' && entry !== null && contains(data, entry);
+}
+
 /** With the index null, the entry may be anywhere in a log. */
 export function trackEntry({ moments }: History, name: string, index: number | null, value: unknown): TrackedEntry {
-  const command = entryCommand(value);
-  const isWrite = command !== null && command !== 'get';
-  const isIn = (data: unknown): boolean =>
-    isWrite ? writesIn(data).includes(command) : typeof value === 'object' && value !== null && contains(data, value);
-
   const known = new Map<DiskContents, boolean>();
   const search = ({ log, keys }: DiskContents): boolean => {
     const entries = index === null ? [...(log?.values() ?? [])] : [log?.get(index) ?? []].flat();
-    return entries.some((entry) => isSameEntry(entry.value, value)) || isIn([...keys.values()]);
+    return entries.some((entry) => isSameEntry(entry.value, value)) || holdsEntry([...keys.values()], value);
   };
   const isOn = (disk: DiskContents): boolean => {
     const found = known.get(disk) ?? search(disk);

@@ -67,13 +67,21 @@ export function explainTwoLeaders(history: History, end: Moment): Findings | nul
 
   const [one, other] = [findElection(history, first), findElection(history, end)];
   const steps = [
-    ...[one, other].map((election): Step => ({ moment: election.win, notes: [], cites: 'lead', isDanger: lacksVotes(history, election) })),
+    ...[one, other].map((election): Step => ({
+      moment: election.win,
+      notes: tallyNotes(history, election),
+      cites: 'lead',
+      isDanger: lacksVotes(history, election),
+    })),
     ...sharedVoterSteps(history, one, other),
-    ...[one, other].flatMap(({ win, votes }) => [...electionSteps(history, win), ...stepsAt(votes)]),
+    // No log decides who may win an epoch twice, so the disks are details.
+    ...[one, other].flatMap((election) => [...electionSteps(history, election.win).map(withNotesAsDetails), ...stepsAt(election.votes)]),
     ...[one, other].flatMap((election) => (lacksVotes(history, election) ? earlierVotes(history, election) : [])),
   ];
   return { steps, end, verdict: { headline: `Two servers became the leader of epoch ${end.epoch}` } };
 }
+
+const withNotesAsDetails = (step: Step): Step => ({ ...step, notes: [], details: step.notes });
 
 function findElection(history: History, win: Moment): Election {
   const past = pastOf(history, win.node, win);
@@ -155,7 +163,7 @@ function sharedVoterSteps(history: History, one: Election, other: Election): Ste
     );
     if (!isDanger) return [];
     return [
-      { moment: second.moment, notes: [note], isDanger },
+      { moment: second.moment, notes: [note, earlierDiskNote(second.moment)], isDanger },
       ...stepsAt(between.filter(({ change, reported }) => change.keys.length + reported.length > 0).slice(-3)),
       ...stepsAt(lastOfEach(between.filter(isReceipt), kindOf).slice(-2)),
     ];

@@ -1,9 +1,10 @@
 /** Follows one entry through a run: where it's stored, committed, and lost. */
 import { countCopies, type TrackedEntry } from './copies.ts';
-import { electionSteps, kindOf, senderOf } from './elections.ts';
-import { lastOfEach, stepAt, stepsAt, type Step } from './findings.ts';
-import { isElection, isReceipt, pastOf, type History, type Moment } from './history.ts';
-import { code, diskNote, earlierDiskNote } from './phrases.ts';
+import { electionSteps } from './elections.ts';
+import { evidenceSteps } from './evidence.ts';
+import { asRoutine, stepAt, stepsAt, type Step } from './findings.ts';
+import { isElection, pastOf, type History, type Moment } from './history.ts';
+import { earlierDiskNote } from './phrases.ts';
 
 const COPIES_MAX = 3;
 
@@ -18,17 +19,22 @@ export function entrySteps(history: History, entry: TrackedEntry, commit: Moment
   const leader = findLeaderWithout(entry, after);
   const lateLosses = after.filter((moment) => loses(moment, entry)).filter(({ number }, i) => i === 0 || number < (leader ?? end).number);
   const losses = [...before.filter((moment) => loses(moment, entry)).slice(-2), ...lateLosses.slice(0, COPIES_MAX)];
-  const lossStep = (moment: Moment): Step => ({
-    moment,
-    notes: [...(moment.event.type === 'start' ? [] : [earlierDiskNote(moment)]), ...countCopies(history, entry, moment).notes],
-    cites: 'persist',
-    isDanger: moment.number > commit.number,
-  });
+  const lossStep = (moment: Moment): Step => {
+    const isDanger = moment.number > commit.number;
+    const details = moment.event.type === 'start' ? [] : [earlierDiskNote(moment)];
+    return {
+      moment,
+      notes: [...(isDanger ? details : []), ...countCopies(history, entry, moment).notes],
+      details,
+      cites: 'persist',
+      isDanger,
+    };
+  };
 
   const steps: Step[] = [
-    { moment: commit, notes, cites, isDanger: isMinority },
+    { moment: commit, notes, cites, isDanger: isMinority, isRoutine: !isMinority },
     ...losses.map(lossStep),
-    ...stepsAt([...stores.slice(0, COPIES_MAX), stores.findLast(({ node }) => node === commit.node)]),
+    ...asRoutine(stepsAt([...stores.slice(0, COPIES_MAX), stores.findLast(({ node }) => node === commit.node)])),
     ...(isMinority ? evidenceSteps(history, entry, commit) : []),
     ...lateLosses.slice(0, 1).flatMap((loss) => formerLeaderSteps(history, loss)),
   ];
@@ -74,25 +80,4 @@ function findLeaderWithout(entry: TrackedEntry, moments: readonly Moment[]): Mom
     return next !== undefined && !isElection(next);
   };
   return moments.find((moment) => isElection(moment) && entry.isMissingFrom(moment.disk) && !recovers(moment));
-}
-
-/** Finds what a server had to go by when it committed an entry that too few had stored. */
-function evidenceSteps(history: History, entry: TrackedEntry, commit: Moment): Step[] {
-  const receipts = pastOf(history, commit.node, commit).filter(isReceipt);
-  const last = receipts.at(-1);
-  if (last === undefined) return [];
-
-  const alike = receipts.filter((receipt) => kindOf(receipt) === kindOf(last));
-  const latest = lastOfEach(alike, senderOf).filter((receipt) => commit.epoch !== null || receipt === commit);
-  const unfounded = latest.filter(({ arrival }) => !entry.isOn(arrival.sender.disk) && last !== commit).slice(-2);
-  return [
-    ...[last, ...unfounded].flatMap(({ arrival: { sender } }) => stepAt(sender, diskNote(sender))),
-    ...latest.flatMap((receipt) =>
-      receipt === commit ? [] : stepAt(receipt, `This is its last ${code(kindOf(receipt))} from ${senderOf(receipt)} before it commits.`),
-    ),
-    ...stepsAt([
-      alike.findLast((receipt) => last === commit && receipt !== last && senderOf(receipt) === senderOf(last)),
-      alike.findLast(({ arrival }) => arrival.isDuplicate || arrival.isLate),
-    ]),
-  ];
 }

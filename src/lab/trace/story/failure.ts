@@ -30,7 +30,7 @@ const ANALYSES = new Map([
 
 const STEPS_MAX = 20;
 const RECOVERIES_MAX = 3;
-const CONTEXT_MAX = 30;
+const CONTEXT_MAX = 16;
 
 export function explainFailure(history: History, violation: Violation): Failure {
   const findings = analyze(history, violation);
@@ -65,7 +65,9 @@ function analyze(history: History, { rule, text, steps }: Violation): Findings {
 
 function mergeSteps(moment: Moment, steps: readonly Step[]): Step {
   const leading = steps.find(({ isDanger }) => isDanger === true) ?? steps.find(({ cites }) => cites !== undefined);
-  return { ...leading, moment, notes: [...new Set(steps.flatMap(({ notes }) => notes))] };
+  const notes = [...new Set(steps.flatMap((step) => step.notes))];
+  const details = [...new Set(steps.flatMap((step) => step.details ?? []))].filter((detail) => !notes.includes(detail));
+  return { ...leading, moment, notes, details, isRoutine: steps.length > 0 && steps.every(({ isRoutine }) => isRoutine === true) };
 }
 
 /** Finds where the steps' servers may have forgotten something: a restart, the write that its crash prevented, or a counter that went back. */

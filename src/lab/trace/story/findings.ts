@@ -7,10 +7,16 @@ export interface Step {
   readonly moment: Moment;
   /** Facts that matter only because of the violation. */
   readonly notes: readonly string[];
+  /** Further such facts, which a list of steps leaves out. */
+  readonly details?: readonly string[];
+  /** Whether it only sets the scene, so that a list of steps leaves out its messages. */
+  readonly isRoutine?: boolean;
   /** Continues the row's sentence, as in "but it lacks entry 3". */
   readonly ending?: string;
   /** The kind of action whose line to cite. */
   readonly cites?: TraceAction['do'];
+  /** For an event without actions, the later one whose line to cite. */
+  readonly citesLater?: Moment;
   /** The story opens at the first such step. */
   readonly isDanger?: boolean;
 }
@@ -31,6 +37,8 @@ export function stepAt(moment: Moment | null | undefined, ...notes: string[]): S
 }
 
 export const stepsAt = (moments: readonly (Moment | null | undefined)[]): Step[] => moments.flatMap((moment) => stepAt(moment));
+
+export const asRoutine = (steps: readonly Step[]): Step[] => steps.map((step) => ({ ...step, isRoutine: true }));
 
 /** Keeps the last event with each key, in order. */
 export function lastOfEach<T extends Moment>(moments: readonly T[], keyOf: (moment: T) => string): T[] {

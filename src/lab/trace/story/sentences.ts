@@ -35,11 +35,7 @@ export function tellEvent(history: History, moment: Moment, { outcome, ending, d
   const deeds = outcome === null ? mainDeeds(history, moment) : [outcome];
   const saves = moment.change.keys.length === 0 ? [] : [`saves ${keyChangesText(moment.change.keys)}`];
   const sends = sendClauses(moment);
-  const aftermath = [
-    ...(moment.reported.length === 0 ? [] : [`It reports ${keyChangesText(moment.reported)}.`]),
-    ...crashRemarks(moment),
-    ...printRemarks(moment),
-  ];
+  const aftermath = [...reportRemarks(moment), ...crashRemarks(moment), ...printRemarks(moment)];
   if (event.type === 'start') {
     return {
       text: startText(moment),
@@ -66,6 +62,10 @@ export function tellEvent(history: History, moment: Moment, { outcome, ending, d
 }
 
 const sentence = (clauses: readonly string[]): string[] => (clauses.length === 0 ? [] : [`It ${joinClauses(clauses)}.`]);
+
+export const sendRemarks = (moment: Moment): string[] => sentence(sendClauses(moment));
+
+export const reportRemarks = ({ reported }: Moment): string[] => (reported.length === 0 ? [] : [`It reports ${keyChangesText(reported)}.`]);
 
 function clientClause(moment: Moment): string {
   const { event, arrival } = moment;
@@ -139,7 +139,7 @@ function entryRemarks({ change: { deleted, rewritten }, diskBefore }: Moment, di
 }
 
 /** Says what a deletion leaves behind it, and which indexes the server doesn't apply. */
-function gapRemarks(moment: Moment): string[] {
+export function gapRemarks(moment: Moment): string[] {
   const { deleted, stored, rewritten } = moment.change;
   const changed = Math.max(...[deleted, stored, rewritten].map((entries) => entries.at(-1)?.index ?? 0));
   const later =
@@ -161,11 +161,13 @@ function recoveryRemarks(moment: Moment): string[] {
   if (!isRestart(moment)) return [];
   const { lost, diskBefore, previous } = moment;
   const last = previous?.previous ?? null;
+  const applied = last?.applied ?? 0;
+  const isOnDisk = applied <= (diskBefore.snapshotIndex ?? 0) || diskBefore.log?.has(applied) === true;
   const wasWriting = changesDisk(lost) && last?.event.actions.at(-1)?.do === 'persist';
   return [
     `On its disk, it finds ${diskText(diskBefore)}.`,
     ...(wasWriting ? ['The crash came before its last write was durable.'] : []),
-    ...(last === null || last.applied === 0 ? [] : [`Before the crash, it had ${appliedText(last.applied)}.`]),
+    ...(isOnDisk ? [] : [`Before the crash, it had ${appliedText(applied)}.`]),
   ];
 }
 
@@ -227,7 +229,7 @@ function sendClauses(moment: Moment): string[] {
   ];
 }
 
-function crashRemarks(moment: Moment): string[] {
+export function crashRemarks(moment: Moment): string[] {
   const { prevented, event, next } = moment;
   const isWriteLost =
     event.actions.at(-1)?.do === 'persist' && next?.event.type === 'crash' && next.next !== null && changesDisk(next.next.lost);

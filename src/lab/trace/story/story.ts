@@ -54,7 +54,7 @@ function tellRow(history: History, moment: Moment, failure: Failure | null, help
     (action) => action.do === 'reply' || ('to' in action && action.to === moment.arrival?.sender.node && !isElection(moment)),
   );
   const omitted = step === undefined ? failure?.context.get(moment) : undefined;
-  const remarks = omitted === undefined ? [...told.remarks, ...(step?.notes ?? [])] : omissionRemarks(omitted);
+  const remarks = omitted === undefined ? [...told.remarks, ...(step?.notes ?? []), ...(step?.details ?? [])] : omissionRemarks(omitted);
   const isListed = failure !== null && (step !== undefined || omitted !== undefined);
   return {
     event: moment.number,
@@ -62,7 +62,7 @@ function tellRow(history: History, moment: Moment, failure: Failure | null, help
     text: told.text,
     remarks,
     briefRemarks: isListed ? chooseBriefRemarks(failure, moment, remarks) : [],
-    citation: breakdown === undefined ? citeEvent(moment, helpers, step?.cites) : breakdown.citation,
+    citation: breakdown === undefined ? citeEvent(step?.citesLater ?? moment, helpers, step?.cites) : breakdown.citation,
     messages: [
       ...(moment.arrival === null ? [] : [moment.number]),
       ...answers.flatMap((action) => history.receipts.get(action)?.number ?? []),
