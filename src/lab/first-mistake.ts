@@ -6,6 +6,7 @@ export interface Item {
   readonly why: readonly string[];
   readonly scenario: string | null;
   readonly story?: string | undefined;
+  readonly rerun?: { readonly step: number; readonly seed: number } | undefined;
   readonly summary?: readonly string[] | undefined;
   readonly withheld?: number | undefined;
 }

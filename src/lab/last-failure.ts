@@ -33,6 +33,7 @@ export function keepsLastFailure(retried: Item | null, marks: readonly Item[]): 
 
 /** Whether two items failed in the same run of the same code. */
 export function isSameRun(one: Item, other: Item): boolean {
+  if (one.rerun !== undefined) return isSameValue(one.rerun, other.rerun);
   if (one.scenario === null || other.scenario === null) return false;
   return isSameValue(readRunKeys(parseScenario(one.scenario, FILE)), readRunKeys(parseScenario(other.scenario, FILE)));
 }

@@ -91,6 +91,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: 'Grade' }).click();
     const verdict = page.getByRole('region', { name: 'Results' });
     await verdict.getByText('0 of 5 points', { exact: true }).waitFor();
+    await verdict.getByRole('button', { name: 'Select step 1' }).click();
     await verdict.getByText(/never gets a reply/).waitFor();
     const score = (await verdict.getByText('0 of 5 points').boundingBox())!;
     expect(score.y + 100).toBeLessThan(page.viewportSize()!.height);

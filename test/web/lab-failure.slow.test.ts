@@ -69,6 +69,9 @@ test('a failure that still happens opens the report, even beside full marks, and
   expect(origins(failed('a'), failed('a'))).toEqual(['retry']);
   expect(origins(failed('a'), failed('b'))).toEqual(['retry', 'grade']);
   expect(origins(passed, failed('b'))).toEqual(['grade']);
+
+  const seeded = (seed: number): GradedItem => ({ ...failed('a'), scenario: null, rerun: { step: 1, seed } });
+  expect([origins(seeded(1), seeded(1)), origins(seeded(1), seeded(2))]).toEqual([['retry'], ['retry', 'grade']]);
 });
 
 test("lab 4 leaves a practice run's name to its reasons", () => {

@@ -3,6 +3,7 @@ import { escapeControlChars } from '../../base/text.ts';
 import { BUG_FINDING_LAB } from '../../lab/find-lab.ts';
 import { indexOfFirstMistake, isFileRejected, isPassed, mainReasons } from '../../lab/first-mistake.ts';
 import { withoutRepeatedErrors } from '../../lab/grade.ts';
+import { isSameRun } from '../../lab/last-failure.ts';
 import { LOG_LAB } from '../../lab/replicated-log/log-lab.ts';
 import { LAB_TEXT } from '../../text/labs.ts';
 import type { Terminal } from '../io/terminal.ts';
@@ -41,7 +42,7 @@ export function formatGrade(grade: GradeJson, files: readonly (string | null)[],
   });
 
   const mistake = items[first];
-  const isRetried = mistake !== undefined && isRetriedRun(mistake, files[first], style.retry);
+  const isRetried = mistake !== undefined && style.retry !== null && isSameRun(style.retry.mark, mistake);
   const points = formatPoints(grade, style.isClass, terminal) + (isRetried ? '' : formatRetryReminder(style.retry, terminal));
   if (mistake === undefined) return `${points}${list.join('')}\n`;
 
@@ -74,11 +75,6 @@ export function formatRetryReminder(retry: RetryJson | null, { colors }: Termina
   const { file, mark } = retry;
   const run = file ?? (mark.rerun === undefined ? mark.title : `--step ${mark.rerun.step} --seed ${mark.rerun.seed}`);
   return `  ${colors.red(LAB_TEXT.stillFails)} (${escapeControlChars(run)}). Retrying it doesn't change the points.\n`;
-}
-
-function isRetriedRun({ rerun }: Item, file: string | null | undefined, retry: RetryJson | null): boolean {
-  if (retry === null || retry.passed) return false;
-  return retry.file === null ? rerun?.seed === retry.mark.rerun?.seed : file === retry.file;
 }
 
 function formatScore(item: Item, { colors }: Terminal): string {

@@ -83,7 +83,7 @@ function Verdict({ lab, grade }: Props): ReactElement {
         {passesNow}
         <FailureText lab={lab} grade={grade} failure={first} />
         {/* The steps explain the mistake, while the picture shows only its result. */}
-        {steps.length === 0 ? picture : <FailureSteps key={mark.title} lab={lab} source={grade.source} steps={steps} />}
+        {steps.length === 0 ? picture : <FailureSteps key={steps.length} lab={lab} source={grade.source} steps={steps} />}
       </div>
       <Output mark={mark} />
       <Sentences reasons={first.laterReasons} />

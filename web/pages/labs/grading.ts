@@ -123,12 +123,34 @@ export async function gradeProgram(lab: LoadedLab): Promise<void> {
 }
 
 async function retryLastFailure(client: JobClient, lab: LoadedLab, task: LabTask): Promise<GradedItem | null> {
-  const retry = readLastFailure(lab.name);
-  if (retry === null) return null;
+  const plan = planRetry(lab);
+  if (plan === null) return null;
 
-  const [retried = null] = (await client.run('grade', { ...task, retry })).marks;
-  if (retried !== null) announce(isPassed(retried) ? LAB_TEXT.passesNow : `${LAB_TEXT.stillFails}.`);
+  const { marks, isUnrunnable } = await client.run('grade', { ...task, ...plan });
+  const [retried] = marks;
+  if (retried === undefined || isUnrunnable === true) return null;
+
+  announce(isPassed(retried) ? LAB_TEXT.passesNow : `${LAB_TEXT.stillFails}.`);
   return retried;
+}
+
+/** Returns what to add to a task so that it makes only the last failure's run, or null if there's none. */
+function planRetry(lab: LoadedLab): Partial<LabTask> | null {
+  if (!isProgramLab(lab)) {
+    const retry = readLastFailure(lab.name);
+    return retry && { retry };
+  }
+
+  for (const { step } of listChosenSteps(lab)) {
+    const seed = readFailedSeed(lab.name, step);
+    if (seed !== undefined) return { steps: [step], rerun: { seed } };
+  }
+  return null;
+}
+
+function listChosenSteps({ steps }: ProgramLab): ProgramLab['steps'] {
+  const chosen = steps.filter(({ step }) => step === grading.get().step);
+  return chosen.length > 0 ? chosen : steps;
 }
 
 function keepLastFailure(lab: LoadedLab): void {
@@ -163,8 +185,7 @@ async function gradeSteps(
   task: LabTask,
   show: (marks: GradedItem[]) => void,
 ): Promise<void> {
-  const chosen = lab.steps.filter(({ step }) => step === grading.get().step);
-  const steps = chosen.length > 0 ? chosen : lab.steps;
+  const steps = listChosenSteps(lab);
   const failed = steps.filter(({ step }) => readFailedSeed(lab.name, step) !== undefined);
   const results = new Map<ProgramLab['steps'][number], readonly GradedItem[]>();
   grading.set({ runsMax: maxGradingRuns({ ...lab, steps }, task.seeds) });

@@ -19,7 +19,11 @@ export function listShownFailures(grade: ShownGrade): ShownFailure[] {
   if (retried === null || isPassed(retried)) return first === null ? [] : [first];
 
   const again = { mark: retried, origin: 'retry', laterReasons: [] } as const;
-  return first === null || isSameRun(retried, first.mark) ? [again] : [again, first];
+  if (first === null) return [again];
+  if (!isSameRun(retried, first.mark)) return [again, first];
+
+  // Only the grade minimizes a run of lab 7, which shortens its story.
+  return [first.mark.storySteps === undefined ? again : { ...again, mark: first.mark }];
 }
 
 function findFirstMistake({ marks, preview }: ShownGrade): ShownFailure | null {

@@ -35,7 +35,7 @@ export function nameMistake(lab: LoadedLab, mark: GradedItem, index: number): Te
 export function nameRetry(lab: LoadedLab, mark: GradedItem): TestName {
   const isQuestion = isCodeLab(lab) && lab.questions.some(({ title }) => title === mark.title);
   const isPublic = scenarioFiles(lab.files, 'public').some(({ file }) => file === mark.title);
-  return isQuestion || isPublic ? nameTest(lab, mark) : namePracticeRun(lab, mark);
+  return isQuestion || isPublic || !isSandboxedLab(lab) ? nameTest(lab, mark) : namePracticeRun(lab, mark);
 }
 
 function namePracticeRun(lab: LoadedLab, { scenario }: GradedItem): TestName {
