@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { repositoryFiles } from '../tidy/repository.ts';
 
 /** Illustrations scale as a whole. */
-const ILLUSTRATIONS = /^web\/(robots|pages\/home)\/|step-figure/;
+const ILLUSTRATIONS = /^web\/(robots|pages\/home|pages\/learn\/handshake)\/|step-figure/;
 
 test('stylesheets take their font sizes from the tokens, and use three weights', () => {
   const strays = repositoryFiles()
