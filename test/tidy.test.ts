@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { noBareText } from './tidy/bare-text.ts';
-import { allowedLayers, allowedPackages, extensions, knownFolders, noCycles, upwardLayers, wrongRows } from './tidy/layers.ts';
+import { allowedLayers, allowedPackages, extensions, knownFolders, noCycles, undescribedLayers, upwardLayers } from './tidy/layers.ts';
 import { deadLinks, missingPaths, unnamedPages } from './tidy/pages.ts';
 import { noPathnames, unportableNames } from './tidy/portability.ts';
 import { exactMathOnly, noAsync, noBannedNames, noLocale, sortWithComparator } from './tidy/purity.ts';
@@ -57,8 +57,8 @@ describe('tidy', () => {
     expect(found, found.join('\n')).toEqual([]);
   });
 
-  test('the page about the architecture shows the layers as they are', () => {
-    expect(wrongRows(readFileSync('docs/architecture.md', 'utf8'))).toEqual([]);
+  test('the page about the architecture describes every layer', () => {
+    expect(undescribedLayers(readFileSync('docs/architecture.md', 'utf8'))).toEqual([]);
   });
 
   test("the architecture's diagram puts every folder in one part, above what it imports", () => {
@@ -118,7 +118,7 @@ describe('a rule bites', () => {
     expect(deadLinks('README.md', page.replace('# Pages', ''))).toHaveLength(3);
     expect(missingPaths('a.md', '`src/index.ts`, `src/gone.ts`, `a/b`')).toEqual(['a.md: src/gone.ts']);
     expect(unnamedPages('[a](docs/a.md)', '[c](c.md)', ['docs/a.md', 'docs/b.md', 'docs/c.md'])).toEqual(['docs/b.md']);
-    expect(wrongRows('| `kernel` | zab | threads |')).toContain('kernel: found zab, expected -');
+    expect(undescribedLayers('| `base` | Unlike `kernel` |')).toContain('kernel');
   });
 
   test('golden files', () => {
