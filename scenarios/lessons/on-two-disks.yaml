@@ -110,7 +110,7 @@ beats:
     until: 10ms
   - say: >
       Epoch 3 copies the 9.
-      s1 and s3 will restart, and s3 will win with its longer log. We'll kill both as soon as s1 has the 9 on disk, before it saves the
+      s1 and s3 will restart, and s3 will win with its longer log. We'll kill both as soon as s1 has the 9 on disk, before either saves the
       epoch. That's two disks out of three.
     show: [s1, s3]
     do: [{ start: 's1, s3' }, { until: s1 has synced 1.3 }, { kill: 's1, s3' }]
@@ -162,7 +162,7 @@ beats:
       Begin with s3: [{ start: 's2, s3' }, { wait: 5s }, { kill: s3 }, { start: s1 }, { wait: 5s }, { kill: s2 }, { start: s3 }]
     after: >
       No guarantee was broken.
-      A write is safe once a quorum acks it, or a NEWLEADER that covers it. Those servers have that leader's epoch, so older histories
+      A write is safe once a quorum acks it, or acks a NEWLEADER that covers it. Those servers have that leader's epoch, so older histories
       can't win elections. In real releases, a bug (ZOOKEEPER-1549) can revive the 9 from s3's snapshot.
 try:
   Replace the leader and see if the 9 returns: [{ kill: leader }, { start: s2 }]

@@ -22,6 +22,8 @@ export const SAVE_TEXT = {
   write: (zxid: Zxid): string => `saves ${zxidText(zxid)}`,
 } as const;
 
+export const arrivalText = (sender: string, message: string): string => `only now gets ${sender}’s ${message}`;
+
 export const OUTCOME_TEXT = {
   elected: (leader: string, vote: Vote | undefined): string =>
     `${leader} wins the election${vote === undefined ? '' : `, with currentEpoch ${vote.peerEpoch} and zxid ${zxidText(vote.zxid)}`}`,

@@ -28,7 +28,9 @@ function printRow(row: HandshakeRow): string {
 function print(blocks: readonly HandshakeBlock[]): string[] {
   return blocks.flatMap((block) => {
     const { label, gist, rows } = block;
-    return listFoldable(blocks).always.includes(block) ? `[${label}] ${gist!.text}` : [`[${label}]`, ...rows.map(printRow)];
+    return listFoldable(blocks).always.includes(block)
+      ? gist.map((row) => `[${label}] ${printRow(row)}`)
+      : [`[${label}]`, ...rows.map(printRow)];
   });
 }
 
@@ -125,9 +127,9 @@ test('a rewind starts over', () => {
 });
 
 test('the last phase never folds, and the others fold oldest first, to what they came to', () => {
-  expect(listFoldable(step(17, 6).after).forRoom.map(({ label, gist }) => `${label}: ${gist!.kind}`)).toEqual([
+  expect(listFoldable(step(17, 6).after).forRoom.map(({ label, gist }) => `${label}: ${gist.map(({ kind }) => kind).join()}`)).toEqual([
     'Election: elected',
-    'Discovery: failed',
+    'Discovery: failed,promised',
     'Synchronization: established',
   ]);
   expect(listFoldable(step(18, 7).after).forRoom.map(({ label }) => label)).toEqual(['Election', 'Discovery']);

@@ -86,7 +86,7 @@ export const DIAGRAM_TEXT = {
 
 export const HANDSHAKE_TEXT = {
   rows: 'Messages and saves, in order',
-  paper: 'In the paper',
+  paper: 'In the Zab paper',
   route: (from: string, to: readonly string[]) => `${from} to ${to.join(' and ')}:`,
 } as const;
 

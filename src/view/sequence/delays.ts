@@ -25,8 +25,12 @@ function tookLong(message: Message, { horizon }: ChartSource): boolean {
 }
 
 /** Whether it arrived, but only after it was lost or kept back. */
+export function wasKeptBack(message: Message, source: ChartSource): boolean {
+  return isRead(message, source.horizon.event) && (message.mishap !== null || listBlockages(message, source).length > 0);
+}
+
 export function isLate(message: Message, source: ChartSource): boolean {
-  return tookLong(message, source) && (message.mishap !== null || listBlockages(message, source).length > 0);
+  return tookLong(message, source) && wasKeptBack(message, source);
 }
 
 function isSlow(message: Message, source: ChartSource): boolean {

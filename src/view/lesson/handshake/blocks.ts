@@ -10,7 +10,7 @@ import { znodeChangesOf } from '../../record/znode-changes.ts';
 import { exchangeUpTo, notesOfType, type ChartSource, type Exchange } from '../../sequence/exchange.ts';
 import { isHello } from '../../sequence/handshake-rows.ts';
 import { outcomeRows, waitingRows, type OutcomeRow } from './outcomes.ts';
-import { isJoin, listBatches, messageRow, saveRows, serverFaultRows, type MarkRow, type MessageRow } from './rows.ts';
+import { arrivalRows, isJoin, listBatches, messageRow, saveRows, serverFaultRows, type MarkRow, type MessageRow } from './rows.ts';
 
 export type HandshakeRow = MessageRow | MarkRow | OutcomeRow;
 
@@ -20,8 +20,8 @@ export interface HandshakeBlock {
   readonly label: string;
   /** Whether there has been another election since. */
   readonly isEarlier: boolean;
-  /** What it says once it's folded; null if it has come to nothing yet. */
-  readonly gist: OutcomeRow | null;
+  /** The rows that stay once it's folded; empty if it has come to nothing yet. */
+  readonly gist: readonly HandshakeRow[];
   readonly rows: readonly HandshakeRow[];
 }
 
@@ -35,6 +35,8 @@ interface Entry {
 /** A lesson under load would otherwise list every write. */
 const EXCHANGES_MAX = 12;
 
+const RESULT_KINDS: ReadonlySet<HandshakeRow['kind']> = new Set(['failed', 'promised', 'established', 'committed']);
+
 export function handshakeBlocks(all: readonly Exchange[], source: ChartSource, since: number): HandshakeBlock[] {
   const { event: now } = source.horizon;
   const drawn = entriesUpTo(all, now)
@@ -44,8 +46,9 @@ export function handshakeBlocks(all: readonly Exchange[], source: ChartSource, s
   const exchanges = drawn.slice(-EXCHANGES_MAX);
 
   const faults = serverFaultRows(source, drawn.at(-EXCHANGES_MAX - 1)?.event ?? since);
+  const arrivals = arrivalRows(exchanges.flatMap(listBatches).flat(), source);
   const entries = [
-    ...faults.map((row) => ({ row })),
+    ...[...faults, ...arrivals].map((row) => ({ row })),
     ...exchanges.flatMap((exchange) => listEntries(exchange, source)),
     ...waitingRows(exchanges, source).map((row) => ({ row })),
   ].sort((a, b) => a.row.event - b.row.event);
@@ -108,11 +111,17 @@ function splitPhases(attempt: readonly Entry[], { names }: ChartSource): Handsha
   return phases.flatMap(({ label, entries }) => (entries.length === 0 ? [] : makeBlock(label, entries, false)));
 }
 
-/** A failure or a commit says more than the steps toward it. */
 function makeBlock(label: string, entries: readonly Entry[], isEarlier: boolean): HandshakeBlock {
   const rows = entries.map(({ row }) => row);
-  const outcomes = rows.filter((row): row is OutcomeRow => row.kind !== 'message' && !('nodes' in row));
-  const gist =
-    outcomes.findLast(({ kind }) => kind === 'failed' || kind === 'established' || kind === 'committed') ?? outcomes.at(-1) ?? null;
-  return { event: rows[0]?.event ?? 0, label, isEarlier, gist, rows };
+  return { event: rows[0]?.event ?? 0, label, isEarlier, gist: summarize(rows), rows };
+}
+
+/** Returns the block's result, and whatever was refused or discarded on the way. */
+function summarize(rows: readonly HandshakeRow[]): HandshakeRow[] {
+  const outcomes = rows.filter((row) => row.kind !== 'message' && !('nodes' in row));
+  const result = outcomes.findLast(({ kind }) => RESULT_KINDS.has(kind)) ?? outcomes.at(-1);
+  if (result === undefined) return [];
+
+  const isSetback = (row: HandshakeRow): boolean => row.kind === 'failed' || (row.kind === 'message' && row.name === 'TRUNC');
+  return rows.filter((row) => row === result || isSetback(row));
 }

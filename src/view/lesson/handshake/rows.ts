@@ -2,9 +2,9 @@
 import type { Rule } from '../../../spec/rule.ts';
 import { BROADCAST } from '../../../spec/rules.ts';
 import { RULES } from '../../../spec/step.ts';
-import { SAVE_TEXT } from '../../../text/handshake.ts';
+import { arrivalText, SAVE_TEXT } from '../../../text/handshake.ts';
 import { packetWords } from '../../../text/sequence-rows.ts';
-import { faultRows } from '../../sequence/delays.ts';
+import { faultRows, wasKeptBack } from '../../sequence/delays.ts';
 import { notesOfType, type ChartSource, type Exchange } from '../../sequence/exchange.ts';
 import { describeStep, isHandshakeStep } from '../../sequence/handshake-rows.ts';
 import { batchMessages, type Batch } from '../../sequence/rows.ts';
@@ -25,7 +25,7 @@ export interface MessageRow {
 }
 
 export interface MarkRow {
-  readonly kind: 'save' | 'fault';
+  readonly kind: 'save' | 'fault' | 'arrival';
   readonly event: number;
   readonly text: string;
   readonly nodes: readonly number[];
@@ -60,6 +60,17 @@ export function messageRow(exchange: Exchange, messages: Readonly<Batch>, source
     from: first.from,
     arrows: messages.map((message) => ({ to: message.to, state: arrowState(message, source.cursor.event, source) })),
   };
+}
+
+/** An arrow is drawn where it's sent. So one that was kept back gets a mark where it arrives, if its receiver has sent something meanwhile. */
+export function arrivalRows(messages: readonly Message[], source: ChartSource): MarkRow[] {
+  return messages.flatMap((message) => {
+    const { event, received, from, to, packet } = message;
+    const isOvertaken = messages.some((other) => other.from === to && event < other.event && other.event < received);
+    if (!isOvertaken || !wasKeptBack(message, source)) return [];
+
+    return { kind: 'arrival', event: received, text: arrivalText(source.names.node(from), packet.type), nodes: [to] };
+  });
 }
 
 /** A history that's saved in several steps has the last one's mark. */

@@ -95,7 +95,7 @@ interface BlockProps extends Pick<Props, 'servers'> {
 
 function Block({ block: { label, gist, rows }, servers, start, canFold }: BlockProps): ReactElement {
   const [isOpened, setOpened] = useState(false);
-  const shown = canFold && !isOpened && gist !== null ? [gist] : rows;
+  const shown = canFold && !isOpened ? gist : rows;
   return (
     <div className="handshake-block">
       {canFold ? (
