@@ -151,7 +151,7 @@ function openRun(plan: LogRunPlan, programs: StudentProcessProvider): LogRun {
     isCalm: false,
     calmAt: 0,
     retired: [],
-    script: { next: 0, roles: [...names.keys()], favored: [], waiting: null },
+    script: { next: 0, roles: [...names.keys()], favored: [], waiting: null, hasGivenUp: false, repetitions: 0 },
     search: makeSearchState(),
     variables: names.map(() => new Map<string, string>()),
     compactions: new Set(),

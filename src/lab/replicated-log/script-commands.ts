@@ -16,6 +16,8 @@ export type ScriptCommand =
   | { readonly do: 'wait'; readonly ms: number }
   /** Waits until each of these servers has reached the fault point, or any server if `who` is empty. It gives up after `limitMs`. */
   | { readonly do: 'until'; readonly moment: FaultPoint; readonly who: readonly ScriptRole[]; readonly limitMs?: number }
+  /** Goes back by this many commands if the last wait gave up. */
+  | { readonly do: 'again'; readonly back: number }
   /** Waits until these clients have all their replies. */
   | { readonly do: 'finish'; readonly clients: readonly number[] }
   /** Checks that leadership is stable for a while. */
@@ -47,6 +49,10 @@ export const waitAtMost = (limitMs: number, moment: FaultPoint, ...who: ScriptRo
   who,
   limitMs,
 });
+/** Repeats the commands until the fault point follows them within `limitMs`. */
+export function repeatUntil(commands: readonly ScriptCommand[], limitMs: number, moment: FaultPoint, who: ScriptRole): ScriptCommand[] {
+  return [...commands, waitAtMost(limitMs, moment, who), { do: 'again', back: commands.length + 2 }];
+}
 export const awaitReplies = (...clients: number[]): ScriptCommand => ({ do: 'finish', clients });
 export const partition = (...sides: (readonly ScriptRole[])[]): ScriptCommand => ({ do: 'split', sides });
 export const crash = (...who: ScriptRole[]): ScriptCommand => ({ do: 'crash', who });

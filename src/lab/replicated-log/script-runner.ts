@@ -12,6 +12,8 @@ const WAIT_MAX = 2500;
 const LEADERLESS_WAIT = 50;
 /** A script ends early after this many events, so that it can't push a program that sends many messages over the message limit. */
 const EVENTS_MAX = 10_000;
+/** A loop ends after this many rounds, because some protocols make no progress in it. */
+const REPETITIONS_MAX = 120;
 /** In a network without faults, more than `elections` new leaders in `ms` mean that no leader can keep its followers. */
 const STABILITY_LIMIT = { ms: 4000, elections: 5 } as const;
 
@@ -65,6 +67,10 @@ function executeCommand(run: LogRun, cue: ScriptCommand): void {
       return pause(run, cue.ms);
     case 'until':
       return awaitFaultPoint(run, cue.moment, cue.who.map(serverOf), cue.limitMs ?? WAIT_MAX);
+    case 'again':
+      script.repetitions += 1;
+      if (script.hasGivenUp && script.repetitions < REPETITIONS_MAX) script.next -= cue.back;
+      return;
     case 'finish': {
       const areIdle = (): boolean => clients.list.every((client, i) => !cue.clients.includes(i) || isClientIdle(client));
       return areIdle() ? undefined : pause(run, WAIT_MAX, areIdle);
@@ -103,8 +109,11 @@ function pause(run: LogRun, ms: number, isOver: NonNullable<LogRun['script']['wa
   const { script } = run;
   const { next } = script;
   script.waiting = isOver;
+  script.hasGivenUp = false;
   scheduleTask(run, run.world.now + ms * 1000, 'cue', () => {
-    if (script.next === next) advanceScript(run);
+    if (script.next !== next) return;
+    script.hasGivenUp = true;
+    advanceScript(run);
   });
 }
 

@@ -14,6 +14,7 @@ import {
   E,
   favorAsCandidates,
   partition,
+  repeatUntil,
   replayMessages,
   replayMessagesReversed,
   restart,
@@ -102,7 +103,7 @@ function ackedEntries(survivor: ScriptRole, stale: number, { withVoter, writes }
 
 /** How A gets B's request, while B and C compete for an epoch. */
 const VOTE_REQUESTS: Readonly<Record<string, Commands>> = {
-  'in an epoch that the request announced': [replayMessages(B, A, 1)],
+  'in a new epoch': [replayMessages(B, A, 1)],
   'in an epoch that it already knew': [replayMessages(A, B, 1), roundTrip, replayMessagesReversed(B, A, 2)],
   'for the same candidate as before': [replayMessages(B, A, 1), ...campaigns, replayMessages(B, A, 1)],
   'for another candidate than before': [replayMessages(C, A, 1), ...campaigns, replayMessages(B, A, 1)],
@@ -246,9 +247,69 @@ const installedSnapshot = scriptedRun(
   write(C1, 'leader'),
 );
 
+/** A snapshot is older than its sender's epoch, and than the writes after it. If C takes it for newer, C wins an election without them. */
+function snapshotOfNewLeader(...afterLoading: Commands): ScriptedRun {
+  return scriptedRun(
+    'a new leader crashes right after a follower installs its snapshot',
+    3,
+    farBehind,
+    write(C1, A),
+    write(C2, A),
+    favorAsCandidates(B),
+    heartbeat,
+    crash(A),
+    restart(C),
+    waitUntil('snapshot', C),
+    partition([B]),
+    crash(B),
+    afterLoading,
+    favorAsCandidates(C),
+    restart(A),
+    elected,
+    write(C3, 'leader'),
+  );
+}
+
+/**
+ * The followers get one entry at a time, and C's ack is a round late. So whenever A commits an entry, only A has the next one, and it
+ * thinks that C lacks both. The client that's still waiting just retries.
+ */
+const oneEntryBehind = [
+  replayMessages(C, A, 2),
+  replayMessages(A, B, 2),
+  replayMessages(A, C, 2),
+  sendPuts(C1, 1),
+  sendPuts(C2, 1),
+  wait(8),
+  replayMessages(B, A, 2),
+];
+
+/** C acks an entry, and then gets a snapshot that ends before it. A commits the entry with that ack, so it must survive on C. */
+const snapshotAfterAck = scriptedRun(
+  'a follower gets a snapshot that ends before an entry that it has acked',
+  3,
+  firstWrite(),
+  partition([A], [B]),
+  sendPuts(C1, 1),
+  roundTrip,
+  repeatUntil(oneEntryBehind, 8, 'compact', A),
+  replayMessages(A, C, 4),
+  heartbeat,
+  replayMessages(A, C, 1),
+  roundTrip,
+  replayMessages(C, A),
+  roundTrip,
+  crash(A),
+  heal,
+  elected,
+  write(C3, 'leader'),
+);
+
+const LATE_SNAPSHOTS = [snapshotOfNewLeader(), snapshotOfNewLeader(roundTrip, ...reboot(C)), snapshotAfterAck];
+
 /** The runs of each step. A seed names a run by its position, so new ones belong at the end. */
 export const RESTART_RUNS: Readonly<Record<number, readonly ScriptedRun[]>> = {
   3: VOTES,
   6: [...ENTRIES, ...EPOCHS, replacedProposal],
-  7: [...COMPACTIONS, followersSnapshot, installedSnapshot],
+  7: [...COMPACTIONS, followersSnapshot, installedSnapshot, ...LATE_SNAPSHOTS],
 };

@@ -119,6 +119,9 @@ interface ScriptState {
   favored: readonly number[];
   /** Accepts the event that the script is waiting for; null if it isn't waiting. */
   waiting: ((node: number, moments: readonly FaultPoint[]) => boolean) | null;
+  /** Whether the last wait ended by its time limit. */
+  hasGivenUp: boolean;
+  repetitions: number;
 }
 
 export interface LogClient {

@@ -163,6 +163,17 @@ const VARIANTS: readonly (readonly [step: number, position: number, name: string
     ONE_LIST,
     [['cp: m.cp });\n      this.save();', 'cp: m.cp });\n      persist({ snap: m.cp });']],
   ],
+  [
+    7,
+    6,
+    "Raft saves a snapshot with its sender's term",
+    ONE_LIST,
+    [
+      ['cp: m.cp });', 'cp: { ...m.cp, term: m.term } });'],
+      ['|| this.termAt(m.prev) != m.prevTerm', '|| (m.prev > this.cp.at && this.termAt(m.prev) != m.prevTerm)'],
+    ],
+  ],
+  [7, 8, 'a snapshot replaces the entries after it, too', ONE_LIST, [['items: agrees ?', 'items: false ?']]],
 ];
 
 export const UNSAVED_CHANGES = VARIANTS.map(([step, position, name, source, edits]) => ({
