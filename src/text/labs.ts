@@ -20,7 +20,7 @@ const percentAsFactor = (percent: number): string => `${Math.floor(percent / 100
 export const LAB_TEXT = {
   messages: 'messages between servers',
   fixFirst: 'Fix this first',
-  stillFails: 'The last failure still happens',
+  stillFails: 'The run that failed last time still fails',
   /** An edit can shift a run's timing, so one that passes doesn't show that the mistake is gone. */
   passesNow: 'The run that failed last time passes now.',
   withheld: 'Your points count once your code does better than the starter on any test.',

@@ -104,7 +104,7 @@ suite('browser', findChromium(), (chromium) => {
 
     await page.reload();
     await press('Grade');
-    await results.getByText('The last failure still happens').waitFor();
+    await results.getByText('The run that failed last time still fails').waitFor();
     await program.press('ControlOrMeta+a');
     await page.keyboard.insertText(solutionOf('lock'));
     await program.press('ControlOrMeta+Enter');

@@ -1,6 +1,6 @@
 // A student's own test retries the last failure first, and keeps it until it passes.
 
-import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { gradingReportJson } from '../../src/cli/lab/json.ts';
 import { requireLab } from '../../src/cli/lab/lab-directory.ts';
@@ -45,12 +45,23 @@ test('a failure that still happens comes first with its prints, and stands besid
 
   const failing = await grade(FAILS_WITH_FIVE);
   expect(failing.code).toBe(0);
-  expect(failing.out).toMatch(/^The last failure still happens:[^]*printed:\s+five[^]*: (\d+) of \1\n +The last failure still happens/);
+  expect(failing.out).toMatch(
+    /^The run that failed last time still fails:[^]*printed:\s+five[^]*: (\d+) of \1\n +The run that failed last time still fails/,
+  );
   expect(readFileSync(KEPT_RUN, 'utf8')).toBe(saved);
 
   const passing = await grade(CORRECT);
   expect(passing.out).toMatch(/^The run that failed last time passes now\./);
   expect([existsSync(KEPT_RUN), existsSync(RECORD)]).toEqual([false, false]);
+});
+
+test("the last failure outlasts a change of the directory's name", async () => {
+  enterPractice();
+  process.chdir('..');
+  renameSync('ann', 'homework');
+  process.chdir('homework');
+  expect((await grade(CORRECT)).out).toMatch(/^The run that failed last time passes now\./);
+  expect(existsSync(RECORD)).toBe(false);
 });
 
 test("another failure doesn't take the last one's name, and the JSON stays one document", async () => {
@@ -70,7 +81,7 @@ test('a damaged failure gives way to a new one, whose run is then told only once
   expect((await grade(NO_QUORUM)).err).toMatch(/can't be retried\. runs.ann-quorum-1\.yaml:1/);
 
   const { out } = await grade(NO_QUORUM);
-  expect(out.match(/still happens|was called with|the run above/g)).toEqual(['still happens', 'was called with', 'the run above']);
+  expect(out.match(/still fails|was called with|the run above/g)).toEqual(['still fails', 'was called with', 'the run above']);
 });
 
 test("a syntax error keeps the last failure, and an instructor's grade ignores it", async () => {
@@ -78,7 +89,7 @@ test("a syntax error keeps the last failure, and an instructor's grade ignores i
   expect((await grade('const')).out).toMatch(/^quorum: 0 of/);
   expect([existsSync(KEPT_RUN), existsSync(RECORD)]).toEqual([true, true]);
 
-  expect((await grade(NO_QUORUM, '--secret', 'winter')).out).not.toContain('last failure');
+  expect((await grade(NO_QUORUM, '--secret', 'winter')).out).not.toContain('failed last time');
   expect(readFileSync(KEPT_RUN, 'utf8')).not.toContain('studentFile');
 });
 
@@ -89,7 +100,7 @@ test("lab 7's last failure is retried by its seed, but only with its step", long
   const gradeStep = async (step: string): Promise<string> =>
     (await zablab(['lab', 'grade', '.', '--lab', 'log', '--step', step, '--runs', '1', '--out', 'runs'])).out;
 
-  expect(await gradeStep('1')).toMatch(/^The last failure still happens:\n.*seed 7\b[^]*still happens \(--step 1 --seed 7\)/);
+  expect(await gradeStep('1')).toMatch(/^The run that failed last time still fails:\n.*seed 7\b[^]*still fails \(--step 1 --seed 7\)/);
   expect(await gradeStep('2')).toMatch(/^log: 0 of/);
   expect(JSON.parse(readFileSync('runs/.ann-log.last-failure', 'utf8'))).toMatchObject({ step: 2 });
 });

@@ -1,8 +1,9 @@
 /** The file in `--out` that says which run failed last, so that a student's next test can start with it. */
-import { readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import * as z from 'zod/mini';
 import { writeOutputFile } from '../io/output.ts';
+import { isFolder } from '../io/scenario-files.ts';
 import type { GradeJson, RetryJson } from './json.ts';
 
 /** A scenario's file name with the title of the item that it failed, or a run of lab 7. */
@@ -10,7 +11,12 @@ const recordSchema = z.union([z.object({ title: z.string(), name: z.string() }),
 
 type FailureRecord = z.infer<typeof recordSchema>;
 
-export const failureRecordFile = (folder: string, stem: string): string => join(folder, `.${stem}.last-failure`);
+/** A student goes by the name of their directory. If `folder` is inside it, the record there is theirs, even after they've renamed it. */
+export function failureRecordFile(folder: string, stem: string, lab: string): string {
+  const isOwn = !relative('.', folder).startsWith('..') && isFolder(folder);
+  const earlier = isOwn ? readdirSync(folder).find((name) => name.endsWith(`-${lab}.last-failure`)) : undefined;
+  return join(folder, earlier ?? `.${stem}.last-failure`);
+}
 
 /** Returns null if the file is missing or damaged. */
 export function readFailureRecord(file: string): FailureRecord | null {

@@ -31,7 +31,7 @@ export interface PracticeRuns {
 }
 
 export function openPracticeRuns(out: string, { lab, student, file }: StudentFile, terminal: Terminal): PracticeRuns {
-  const record = failureRecordFile(out, fileStem({ student, lab: lab.id }));
+  const record = failureRecordFile(out, fileStem({ student, lab: lab.id }), lab.id);
   const path = relative(out, file).replaceAll(sep, '/');
   const isReachable = STUDENT_FILE.test(path) && basename(file) === submissionFileName(lab);
 
