@@ -38,6 +38,24 @@ test.for(['n', '{ id: n, at: zk.now }', "{ job: { size: 7 }, id: 'job-' + n }"])
   },
 );
 
+test.for([
+  ['one', true],
+  ['two', false],
+] as const)("a failed request is followed by the process's answer only if there's one: %s", ([calls, isTold]) => {
+  const steps = stepsOf(`
+    export async function sender(zk) {
+      await zk.sleep(500);
+      await Promise.all(${calls === 'one' ? '[2]' : '[1, 2]'}.map((n) => zk.call('store', n)));
+      zk.assert(false, '/gone/a is missing');
+    }
+    export function store(zk) {
+      let creating;
+      zk.onCall(() => (creating ??= zk.create('/gone/a').catch(() => {})));
+    }`);
+  expect(JSON.stringify(steps)).toContain('NONODE');
+  expect(JSON.stringify(steps).includes('Then store answers')).toBe(isTold);
+});
+
 test('an expiry names the deleted znodes, even if a write of the session follows it', () => {
   const source = `export async function app(zk) {
     await zk.create('/lease', '', { ephemeral: true });

@@ -136,6 +136,7 @@ function reactionSentences(evidence: ViolationEvidence, call: ProgramCall): stri
   return [
     ...early.slice(0, 1).map((answer) => `${tell(answer)} before this call has a result.`),
     ...printSentences(prints.map(({ note }) => note)),
-    ...late.slice(0, 1).map((answer) => `Then ${tell(answer)}.`),
+    // Of several answers, nothing says which one this call led to.
+    ...(late.length === 1 ? late : []).map((answer) => `Then ${tell(answer)}.`),
   ];
 }
