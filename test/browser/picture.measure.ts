@@ -57,10 +57,9 @@ suite('browser', findChromium(), (chromium) => {
   }
 
   test('a write is followed by a failover', { timeout: 1_200_000 }, async () => {
-    const page = await openWithClock('#s=basics/one-write', { width: 1100, height: 560 });
-    await runCommand(page, 'Present');
-    const sentence = page.locator('.present h1');
-    await sentence.waitFor();
+    const page = await openWithClock('#s=basics/one-write', { width: 1200, height: 620 });
+    const story = region(page, 'Steps');
+    await story.getByText('Press Next').waitFor();
     await stopClock(page);
     const frames: TimedScreenshot[] = [];
     const record = async (ms: number): Promise<void> => {
@@ -70,7 +69,8 @@ suite('browser', findChromium(), (chromium) => {
     };
     const rest = (ms: number): number => frames.push({ ...frames.pop()!, ms });
     const followUntil = async (words: string): Promise<void> => {
-      while (!(await sentence.textContent())!.includes(words)) {
+      for (let steps = 0; !(await story.textContent())!.includes(words); steps++) {
+        expect(steps, `Story never says "${words}"`).toBeLessThan(20);
         await page.keyboard.press('n');
         for (let ms = 0; ms <= COURSE_MAX_MS + 2 * MOTION_FRAME_MS; ms += MOTION_FRAME_MS) await record(MOTION_FRAME_MS);
         rest(1600);
