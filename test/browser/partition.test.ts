@@ -80,9 +80,9 @@ suite('browser', findChromium(), (chromium) => {
       expect(await page.locator('.log-who b').allTextContents()).toEqual(['s1', 's3', 's4', 's2', 's5']);
       const side = region(page, 'Side pane');
       await side.getByRole('button', { name: 'Demonstrations' }).waitFor();
-      await side.getByRole('rowheader', { name: /decides/ }).waitFor();
+      await side.getByRole('treeitem', { name: /^Election/ }).waitFor();
       await glimpse(page, '.scene-message', 'epoch 2');
-      await side.getByRole('listitem').getByText('DIFF').first().waitFor();
+      await side.getByRole('treeitem', { name: /^Sync/ }).waitFor();
       await region(page, 'Result').waitFor();
       expect(await accessibilityViolations(page)).toEqual([]);
       await page.getByRole('button', { name: 'Heal the partition' }).press('Enter');

@@ -31,11 +31,17 @@ test("the same setting isn't blamed for an election that's stuck for another rea
   expect(blame).not.toContain('leaderConnectDelay');
 });
 
-test.for(['8800730', '730002000', '930006017'])('a hunt blames the setting for seed %s, instead of the model', async (seed) => {
+test.for(['8800730', '930006017'])('a hunt blames the setting for seed %s, instead of the model', async (seed) => {
   const { out, code } = await zablab(['hunt', '--seed', seed, '--jobs', '1', '--no-shrink']);
   expect(out.replaceAll(/\s+/g, ' ')).toContain('The cause is the setting "leaderConnectDelayDuringRetryMs: 0"');
   expect(out).not.toContain('false alarm');
   expect(code).toBe(1);
+});
+
+// Seed 730002000 reconfigures, so only its saved run still meets the setting.
+test('the setting is blamed in a long run that 0.12.0 saved', () => {
+  const blame = blameOf(readFileSync('test/kept/connect-delay-0.12.0.yaml', 'utf8'));
+  expect(blame).toMatch(/^The cause is the setting "leaderConnectDelayDuringRetryMs: 0"/);
 });
 
 /** Its leader listens so late that the default delay wouldn't bridge the gap either. */
