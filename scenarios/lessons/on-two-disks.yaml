@@ -163,7 +163,7 @@ beats:
     after: >
       No guarantee was broken.
       A write is safe once a quorum acks it, or acks a NEWLEADER that covers it. Those servers have that leader's epoch, so older histories
-      can't win elections. In real releases, a bug (ZOOKEEPER-1549) can revive the 9 from s3's snapshot.
+      can't win elections. In real releases, bug ZOOKEEPER-1549 can revive the 9 from s3's snapshot.
 try:
   Replace the leader and see if the 9 returns: [{ kill: leader }, { start: s2 }]
 next: [lessons/12-the-day-they-forgot, sync/sync-09-another-branch, bugs/zookeeper-1549]
