@@ -284,15 +284,20 @@ const oneEntryBehind = [
   replayMessages(B, A, 2),
 ];
 
+/** Ends as A compacts its log. The followers have the snapshot's last entry, but don't know yet that it's committed. */
+const leaderCompactsFirst = [
+  ...firstWrite(),
+  partition([A], [B]),
+  sendPuts(C1, 1),
+  roundTrip,
+  ...repeatUntil(oneEntryBehind, 8, 'compact', A),
+];
+
 /** C acks an entry, and then gets a snapshot that ends before it. A commits the entry with that ack, so it must survive on C. */
 const snapshotAfterAck = scriptedRun(
   'a follower gets a snapshot that ends before an entry that it has acked',
   3,
-  firstWrite(),
-  partition([A], [B]),
-  sendPuts(C1, 1),
-  roundTrip,
-  repeatUntil(oneEntryBehind, 8, 'compact', A),
+  leaderCompactsFirst,
   replayMessages(A, C, 4),
   heartbeat,
   replayMessages(A, C, 1),
@@ -305,7 +310,35 @@ const snapshotAfterAck = scriptedRun(
   write(C3, 'leader'),
 );
 
-const LATE_SNAPSHOTS = [snapshotOfNewLeader(), snapshotOfNewLeader(roundTrip, ...reboot(C)), snapshotAfterAck];
+/** C leads for a moment, so its entries after A's snapshot conflict with A's. Accepting that snapshot mustn't vouch for them. */
+const snapshotBeforeConflict = scriptedRun(
+  'a follower gets a snapshot that its log agrees with, although its later entries conflict',
+  3,
+  leaderCompactsFirst,
+  // This entry lets A beat B later.
+  sendAppend(C3, A),
+  roundTrip,
+  crash(A),
+  favorAsCandidates(C),
+  reboot(C),
+  heal,
+  elected,
+  partition([C]),
+  sendInOrder([C1, C2, C3], C),
+  favorAsCandidates(A),
+  restart(A),
+  elected,
+  crash(B),
+  heal,
+  waitAtMost(CATCH_UP_MS, 'commit'),
+  crash(A),
+  favorAsCandidates(C),
+  restart(B),
+  elected,
+  write(C3, 'leader'),
+);
+
+const LATE_SNAPSHOTS = [snapshotOfNewLeader(), snapshotOfNewLeader(roundTrip, ...reboot(C)), snapshotAfterAck, snapshotBeforeConflict];
 
 /** The runs of each step. A seed names a run by its position, so new ones belong at the end. */
 export const RESTART_RUNS: Readonly<Record<number, readonly ScriptedRun[]>> = {

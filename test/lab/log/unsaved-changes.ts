@@ -174,6 +174,13 @@ const VARIANTS: readonly (readonly [step: number, position: number, name: string
     ],
   ],
   [7, 8, 'a snapshot replaces the entries after it, too', ONE_LIST, [['items: agrees ?', 'items: false ?']]],
+  [
+    7,
+    9,
+    'Raft acks its whole log for a snapshot',
+    WITH_NO_OP,
+    [['restore();\n      return ack(true, m.cp.at);', 'restore();\n      return ack(true, this.last);']],
+  ],
 ];
 
 export const UNSAVED_CHANGES = VARIANTS.map(([step, position, name, source, edits]) => ({
