@@ -33,8 +33,9 @@ describe.for(filesWith('.link'))('%s', async (name) => {
     expect(link).toMatchObject({ event: expect.any(Number), hash: expect.any(String), engine: expect.any(String) });
   });
 
-  test('is written as it was', async () => {
-    expect(await writeFragment(link)).toBe(fragment);
+  test('is written as it was, apart from the version that its text may have gained', async () => {
+    const scenario = 'text' in link.scenario ? { text: link.scenario.text.replace(`traceVersion: ${link.engine}\n`, '') } : link.scenario;
+    expect(await writeFragment({ ...link, scenario })).toBe(fragment);
   });
 
   test('the terminal says that it is the same run, or which version made it', async () => {

@@ -57,7 +57,8 @@ test('each request on a znode that the last step names is mentioned', longBecaus
     if (story === null) continue;
 
     const { title, text, paths } = story.explanation.steps.at(-1)!;
-    const harmed = [...paths, ...pathsIn(`${title} ${text}`)];
+    // A recursive watch's root isn't the znode whose change it missed.
+    const harmed = [...paths, ...pathsIn(`${title} ${text}`.replace(/recursive watch on \S+/, ''))];
     const requests = story.requests.filter((request) => pathsIn(request).some((path) => harmed.includes(path)));
     checked += requests.length;
     for (const request of new Set(requests)) {

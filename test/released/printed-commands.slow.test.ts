@@ -15,13 +15,16 @@ const PINNED: ReturnType<typeof summarizeSeed>[] = ['0.8.0', '0.10.0', '0.11.0']
   JSON.parse(readFileSync(`test/kept/strategy-seeds-${version}.json`, 'utf8')),
 );
 
+/** A correction changed these seeds' runs, so they're checked with the model of the version that pinned them. */
+const CORRECTED: Readonly<Record<string, string>> = { 'lasting 7': '0.10.0', 'members 1001': '0.8.0' };
+
 const hunt = (line: string, ...more: string[]) => zablab(['hunt', '--no-shrink', '--jobs', '1', ...line.split(' '), ...more]);
 const savedIn = (folder: string) => JSON.parse(readFileSync(join(folder, 'hunt.json'), 'utf8'));
 
 test.for(HUNT_STRATEGIES)('%s gives its pinned seeds the same runs', longBecause("a pinned seed's run can't be made shorter"), (name) => {
   const pinned = PINNED.filter(({ strategy }) => strategy === name);
   expect(pinned).not.toEqual([]);
-  expect(pinned.map(({ seed }) => summarizeSeed(name, seed))).toEqual(pinned);
+  expect(pinned.map(({ seed }) => summarizeSeed(name, seed, CORRECTED[`${name} ${seed}`]))).toEqual(pinned);
 });
 
 test(
