@@ -23,7 +23,7 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, 'Isolate the leader').click();
     await runCommand(page, '40s');
     const strip = page.locator('.strip');
-    for (const text of [/^Isolate s\d/, /wait(ed|ing)/i, /^s\d leads epoch 2/]) await strip.getByText(text).first().waitFor();
+    for (const text of [/^Isolate s\d/, /^(No writes for )?10\.7\ss$/, /^s\d leads epoch 2/]) await strip.getByText(text).first().waitFor();
     expect(await strip.getByText(/^s\d leads/).count()).toBe(2);
     expect(await pictureHeight(page)).toBeGreaterThan(460);
     for (const name of [/^Speed/, 'Seed 1', '3 servers']) expect(await button(page, name).isVisible()).toBe(true);

@@ -84,7 +84,7 @@ test('the first round misses only these mistakes', () => {
 test('the manual says how many mistakes the search catches', () => {
   for (const mistakes of [ZAB_RULE_MISTAKES, HELD_OUT_MISTAKES]) {
     const caught = mistakes.filter(({ name }) => name in CASES);
-    expect(readFileSync('docs/reference/course.md', 'utf8')).toContain(`| ${caught.length} of ${mistakes.length} |`);
+    expect(readFileSync('docs/reference/course.md', 'utf8')).toContain(` ${caught.length} of ${mistakes.length} `);
   }
 });
 

@@ -1,6 +1,6 @@
 // The order of files, packets and events when the members change.
 
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { peek } from '../../src/base/parts.ts';
 import { kindOf, type Effect } from '../../src/base/step.ts';
 import { notesOf } from '../../src/actions/note.ts';
@@ -192,12 +192,18 @@ test('in a run that 0.10.0 saved, the leader steps down first', () => {
   expect(orderOfStepDown(run)).toEqual(['step down', 'file']);
 });
 
-test.for(['create', 'append', 'fsync', 'rename'])('a failed %s of the configuration file does not block the ensemble', (fail) => {
-  const failing = `disk: { server: s3, fail: ${fail}, times: 1 }`;
-  const script = [...CONNECTED, failing, 'alice: reconfig -remove 2\n    expect: ok', 'alice: create /a x\n    expect: /a'];
-  const { expectations, properties } = runToEnd(openScript(script));
-  expect(expectations.filter(({ ok }) => !ok)).toEqual([]);
-  expect(properties.filter(({ status }) => status === 'violated')).toEqual([]);
+describe.for(['create', 'append', 'fsync', 'rename'])('a failed %s of the configuration file does not block the ensemble', (fail) => {
+  test.for([
+    ['in fixed, once the leader has restarted', '', ['until: s3 is down', 'start: s3', 'until: alice is connected']],
+    ['in a release, whose leader goes on', 'mutations: [unsaved-config]\n', []],
+  ] as const)('%s', ([, bugs, recovery]) => {
+    const failing = `disk: { server: s3, fail: ${fail}, times: 1 }`;
+    const reconfig = `alice: reconfig -remove 2\n    expect: ${bugs === '' ? 'CONNECTIONLOSS' : 'ok'}`;
+    const script = [...CONNECTED, failing, reconfig, ...recovery, 'alice: create /a x\n    expect: /a'];
+    const { expectations, properties } = runToEnd(openScript(script, `${HEAD}${BOTH}${bugs}`));
+    expect(expectations.filter(({ ok }) => !ok)).toEqual([]);
+    expect(properties.filter(({ status }) => status === 'violated')).toEqual([]);
+  });
 });
 
 test('a server reads zoo.cfg.dynamic.next only if it also has an active dynamic configuration', () => {
