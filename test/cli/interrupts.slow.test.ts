@@ -97,12 +97,16 @@ test.concurrent.for([
   ['run', ENDLESS],
   ['explore', 'models/one-write'],
   ['serve', '--port', '0', '--control-port', '0', '--data', at('looping')],
-])("%s ends by itself when a rule in the user's file doesn't return", async (argv, { expect, onTestFinished }) => {
-  const child = spawn(process.execPath, [LAUNCHER, ...argv, '--bug', at('loop.mjs')], { stdio: ['ignore', 'ignore', 'pipe'] });
-  onTestFinished(() => void child.kill('SIGKILL'));
-  const [err, [code]] = await Promise.all([text(child.stderr), once(child, 'exit')]);
-  expect({ code, err }).toEqual({ code: 2, err: expect.stringMatching(/^zablab: .*loop\.mjs: voteBeats doesn't return\..*\n$/) });
-});
+])(
+  "%s ends by itself when a rule in the user's file doesn't return",
+  longBecause('it starts a process, which has to spend its CPU limit'),
+  async (argv, { expect, onTestFinished }) => {
+    const child = spawn(process.execPath, [LAUNCHER, ...argv, '--bug', at('loop.mjs')], { stdio: ['ignore', 'ignore', 'pipe'] });
+    onTestFinished(() => void child.kill('SIGKILL'));
+    const [err, [code]] = await Promise.all([text(child.stderr), once(child, 'exit')]);
+    expect({ code, err }).toEqual({ code: 2, err: expect.stringMatching(/^zablab: .*loop\.mjs: voteBeats doesn't return\..*\n$/) });
+  },
+);
 
 /** A path below a file, so that nothing can be created there. */
 const NOWHERE = join(ENDLESS, 'out');

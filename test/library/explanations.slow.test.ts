@@ -25,7 +25,7 @@ function loseQuorum(sim: Pick<Simulation, 'fault' | 'until'>): Promise<void> {
   return sim.until('new leader', 5000);
 }
 
-test("runExperiment's explanation is the command's", async () => {
+test("runExperiment's explanation is the command's", longBecause('it explains each failure twice, with replays'), async () => {
   let explained = 0;
   for (let seed = 1; seed <= repeats(40, 2); seed++) {
     const file = savedAs('a.yaml', generateFailure(seed));

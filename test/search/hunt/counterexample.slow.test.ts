@@ -130,7 +130,7 @@ test(
   },
 );
 
-test('a hunt identifies which of several mutations caused a violation', () => {
+test('a hunt identifies which of several mutations caused a violation', longBecause('it hunts until two different bugs have shown'), () => {
   const selection = selectionOf('ZOOKEEPER-2845', 'ZOOKEEPER-1412', 'ZOOKEEPER-1156', 'no-stepdown');
   const decisions = decisionsForBugs(selection);
   // Different runs may need different mutations of the four.
