@@ -4,6 +4,7 @@ import { BROADCAST } from '../../../spec/rules.ts';
 import { RULES } from '../../../spec/step.ts';
 import { arrivalText, SAVE_TEXT } from '../../../text/handshake.ts';
 import { packetWords } from '../../../text/sequence-rows.ts';
+import type { Message } from '../../record/transcript.ts';
 import { faultRows, wasKeptBack } from '../../sequence/delays.ts';
 import { notesOfType, type ChartSource, type Exchange } from '../../sequence/exchange.ts';
 import { describeStep, isHandshakeStep } from '../../sequence/handshake-rows.ts';
