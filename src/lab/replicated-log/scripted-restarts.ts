@@ -280,7 +280,7 @@ const oneEntryBehind = [
   replayMessages(A, C, 2),
   sendPuts(C1, 1),
   sendPuts(C2, 1),
-  wait(8),
+  roundTrip,
   replayMessages(B, A, 2),
 ];
 
@@ -290,7 +290,7 @@ const leaderCompactsFirst = [
   partition([A], [B]),
   sendPuts(C1, 1),
   roundTrip,
-  ...repeatUntil(oneEntryBehind, 8, 'compact', A),
+  ...repeatUntil(oneEntryBehind, 12, 'compact', A),
 ];
 
 /** C acks an entry, and then gets a snapshot that ends before it. A commits the entry with that ack, so it must survive on C. */
