@@ -96,6 +96,9 @@ suite('browser', findChromium(), (chromium) => {
         await page.getByRole('button', { name: `Skip to ${title}` }).press('Enter');
         expect(await page.locator(`[data-pane="${pane}"] :focus`).count()).toBe(1);
       }
+      // The focused button's tooltip lies outside every landmark.
+      await page.locator(':focus').blur();
+      await page.getByRole('tooltip').waitFor({ state: 'detached' });
       expect(await accessibilityViolations(page)).toEqual([]);
     });
 

@@ -146,7 +146,7 @@ suite('browser', findChromium(), (chromium) => {
       await button(page, 'Why?').click();
       await storyRows(page).getByText('first answer').waitFor();
       await storyRows(page)
-        .getByRole('treeitem', { name: /LEADERINFO/ })
+        .getByRole('treeitem', { name: /^Discovery/ })
         .waitFor();
       const [file] = await Promise.all([page.waitForEvent('download'), chooseCardAction(page, 'Save as a test')]);
       expect(file.suggestedFilename()).toBe('live-ensemble-test.yaml');
