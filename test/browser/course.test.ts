@@ -14,8 +14,8 @@ import { dropText, region, workbench } from './workbench.ts';
 
 const PROTOCOL_LESSON = `name: Protocol
 clients: [{ name: alice, servers: s3 }]
-script: [until: all serving, kill: s1, alice: create /a, kill: s3]
-begin: s3 is down
+script: [until: all serving, until: alice is connected, kill: s1, alice: create /a, kill: s3]
+begin: s2 has synced 1.2 && s3 is down
 beats:
   - say: We'll restart s1.
     panes: [protocol]
