@@ -61,9 +61,7 @@ test('each seed that `releases` names still finds its bug', longBecause('it runs
 });
 
 /** Bugs that joined the catalog after a version was measured. */
-const ADDED_AFTER: Readonly<Record<string, readonly string[]>> = {
-  '0.12.0': ['unsaved-config', 'pending-config-skipped', 'late-reconfig'],
-};
+const ADDED_AFTER: Readonly<Record<string, readonly string[]>> = {};
 
 test('the stored results cover every bug of their version that violates an invariant', () => {
   const { hunts, version } = readHuntResults();

@@ -13,8 +13,8 @@ test('the page and the README both follow the saved measurements', () => {
     speed.figures.find(({ id }) => id === 'first-minute')!.value = 567;
     alarms.hunts = [{ target: 'fixed', first: 11, last: 1010, alarms: 7 }];
     speed.figures.find(({ id }) => id === 'judged-runs')!.value = 1234;
-    for (const [i, bug] of catalog.hunts.entries()) Object.assign(bug.hunts[0]!, { property: i < 3 ? 'I-LOSS' : null, ms: 60_000 });
-    planted.bugs = ['found', 'unnoticed', 'unchanged', 'unchanged'].map((outcome) => ({ outcome }));
+    for (const [i, bug] of catalog.hunts.entries()) Object.assign(bug.hunts[0]!, { property: i < 3 ? 'I-LOSS' : null, runs: 300 });
+    planted.bugs = ['found', 'unnoticed', 'unchanged', 'unchanged'].map((outcome) => ({ outcome, runs: 300 }));
   });
   expect(benchmarksPage(changed)).toMatch(
     /570 seeds on .* 74,000 a minute[^]*it finds 3:[^]*finds 1 of 4 [^]*1 changed a run without violating an invariant, and 2 never/,
@@ -39,10 +39,15 @@ test.for([
 });
 
 test('a release notices every measurement of another version', () => {
-  expect(listOutdatedMeasurements(SAVED.speed.version)).toEqual([]);
+  expect(listOutdatedMeasurements(SAVED.speed.version)).not.toContain(MEASUREMENT_FILES.speed);
   expect(listOutdatedMeasurements('99.0.0')).toEqual(Object.values(MEASUREMENT_FILES));
 });
 
 test('hunts with another limit than the manual states are refused', () => {
-  expect(() => benchmarksPage({ ...SAVED, planted: { ...SAVED.planted, cpuLimitSeconds: 10 } })).toThrow('one CPU minute');
+  expect(() => benchmarksPage({ ...SAVED, planted: { ...SAVED.planted, runsMax: null } })).toThrow('300 seeds');
+});
+
+test('a hunt that a clock ended is refused', () => {
+  const bugs = [{ outcome: 'unchanged', runs: 299 }];
+  expect(() => benchmarksPage({ ...SAVED, planted: { ...SAVED.planted, bugs } })).toThrow('300 seeds');
 });

@@ -6,7 +6,7 @@ import type { BenchmarkId } from '../../src/cli/bench/benchmarks.ts';
 import { describeMachine } from '../../src/cli/bench/machine.ts';
 import { quantile } from '../../src/cli/bench/measure.ts';
 import { code, table, type Row } from './markdown.ts';
-import { assertOneMeasurement, type Measurements } from './measurements.ts';
+import { assertOneMachine, assertRepeatableCounts, SEEDS_PER_BUG, type Measurements } from './measurements.ts';
 
 type Labels = readonly (readonly [BenchmarkId, string])[];
 
@@ -38,12 +38,13 @@ const REAL_CLIENTS: Labels = [
 ];
 
 export function benchmarksPage(measured: Measurements): string {
-  assertOneMeasurement(measured);
+  assertOneMachine(measured);
+  assertRepeatableCounts(measured);
   const { version, machine } = measured.speed;
   const opening = `# Benchmarks
 
-These figures are from [one measurement](contributing.md#release-checklist) of Zablab ${version} on one machine (${describeMachine(machine)}). Speeds are rounded, because
-they can drop by half on a shared machine.
+The speeds are from [one measurement](contributing.md#release-checklist) of Zablab ${version} on one machine (${describeMachine(machine)}). They're rounded, because
+they can drop by half on a shared machine. Counts of found bugs are the same on every machine.
 `;
   return [opening, simulator(measured), workbench(measured), realClients(measured), hunts(measured), GRADING].join('\n');
 }
@@ -96,17 +97,17 @@ function hunts(measured: Measurements): string {
 
 A default hunt lasts one minute, and tries about ${firstMinuteSeeds(speed)} seeds on ${speed.machine.cores} cores. Once Node has optimized the code, each core tries about ${warmSeedsPerMinute(speed)} a minute (\`npx zablab bench simulator\`).
 
-\`npx zablab bench all-bugs --cpu-limit 60s\` hunts each cataloged bug that violates an invariant, from seed 1. Of the ${catalog.hunts.length} in ${catalog.version}, it finds ${seeds.length}: half of those
+\`npx zablab bench all-bugs --runs ${SEEDS_PER_BUG}\` hunts each cataloged bug that violates an invariant, with seeds 1 to ${SEEDS_PER_BUG}. Of the ${catalog.hunts.length} in ${catalog.version}, it finds ${seeds.length}: half of those
 by seed ${quantile(seeds, 0.5)}, and the last at seed ${Math.max(...seeds)}.
 
 Those hunts miss ${missed.length === 0 ? 'no bug' : joinWithAnd(missed)}. Other seeds would miss other bugs.
 
-\`npm run hunt:planted -- unseen\` finds ${countPlanted(measured, 'found')} of ${planted.bugs.length} [bugs outside the catalog](reference/hunts.md#bugs-outside-the-catalog), in ${planted.cpuLimitSeconds} CPU seconds each. Of the bugs that it missed,
+\`npm run hunt:planted -- unseen --runs ${SEEDS_PER_BUG}\` finds ${countPlanted(measured, 'found')} of ${planted.bugs.length} [bugs outside the catalog](reference/hunts.md#bugs-outside-the-catalog) with the same seeds. Of the bugs that it missed,
 ${countPlanted(measured, 'unnoticed')} changed a run without violating an invariant, and ${countPlanted(measured, 'unchanged')} never changed a run. The invariants and strategies were written with all these bugs in view, so expect a lower rate for new ones.
 
 To see how well hunts find mistakes in [applications](applications.md), run \`npx zablab bench applications\`.
 
-\`npm run hunt:release\` counts alarms, which are violations that no known bug explains:
+\`npm run hunt:release\` counts alarms, which are violations that no known bug explains. In ${alarms.version}, it found these:
 
 ${table(['Preset or application', 'Seeds', 'Alarms'], alarmRows)}
 Other seeds may raise an alarm. It can be a new bug, a flawed check, or a setting that stops ZooKeeper too, such as \`leaderConnectDelayDuringRetryMs: 0\`.

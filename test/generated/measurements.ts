@@ -18,9 +18,8 @@ export interface Measurements {
   readonly catalog: BenchJson;
   readonly planted: {
     readonly version: string;
-    readonly machine: Machine;
-    readonly cpuLimitSeconds: number;
-    readonly bugs: readonly { readonly outcome: string }[];
+    readonly runsMax: number | null;
+    readonly bugs: readonly { readonly outcome: string; readonly runs: number }[];
   };
   readonly alarms: {
     readonly version: string;
@@ -48,21 +47,25 @@ export function listOutdatedMeasurements(version: string): string[] {
   return Object.values(MEASUREMENT_FILES).filter((path) => readJson(path).version !== version);
 }
 
-/** Throws unless the files are whole measurements of one version on one machine, as the manual says that they are. */
-export function assertOneMeasurement({ speed, page, catalog, planted, alarms }: Measurements): void {
-  const versions = new Set([speed, page, catalog, planted, alarms].map(({ version }) => version));
-  if (versions.size > 1) throw new Error(`The measurements mix versions: ${[...versions].join(', ')}`);
+/** How many seeds each bug's hunt gets, in the published counts. */
+export const SEEDS_PER_BUG = 300;
 
-  const machines = new Set([speed, page, catalog, planted].map(({ machine }) => JSON.stringify(machine)));
-  if (machines.size > 1) throw new Error(`The measurements mix machines: ${[...machines].join(', ')}`);
+/** Throws unless the speeds are whole measurements of one version on one machine, as the manual says that they are. */
+export function assertOneMachine({ speed, page }: Measurements): void {
+  if (speed.version !== page.version) throw new Error(`The speeds mix versions: ${speed.version}, ${page.version}`);
+  if (JSON.stringify(speed.machine) !== JSON.stringify(page.machine)) throw new Error('The speeds mix machines');
+  if (speed.quick || !speed.complete) throw new Error('The speeds are unfinished, or were measured with --quick');
+}
 
-  const isPartial = [speed, catalog].some(({ quick, complete }) => quick || !complete);
-  if (isPartial || planted.bugs.some(({ outcome }) => outcome === 'unfinished')) {
-    throw new Error('A measurement is unfinished, or was made with --quick');
-  }
+/** Throws unless the counts of found bugs are whole, are of one version, and don't depend on a clock. */
+export function assertRepeatableCounts({ catalog, planted }: Measurements): void {
+  if (catalog.version !== planted.version) throw new Error(`The counts mix versions: ${catalog.version}, ${planted.version}`);
+  if (!catalog.complete || planted.bugs.some(({ outcome }) => outcome === 'unfinished')) throw new Error('A count is unfinished');
 
-  const misses = catalog.hunts.flatMap(({ hunts }) => hunts.filter(({ property }) => property === null));
-  if (planted.cpuLimitSeconds !== 60 || misses.some(({ ms }) => Math.floor(ms / 60_000) !== 1)) {
-    throw new Error("The hunts didn't get one CPU minute per bug");
-  }
+  const misses = [
+    ...catalog.hunts.flatMap(({ hunts }) => hunts.filter(({ property }) => property === null)),
+    ...planted.bugs.filter(({ outcome }) => outcome !== 'found'),
+  ];
+  const limits = [planted.runsMax, ...catalog.hunts.map(({ runsMax }) => runsMax), ...misses.map(({ runs }) => runs)];
+  if (limits.some((limit) => limit !== SEEDS_PER_BUG)) throw new Error(`The hunts didn't get ${SEEDS_PER_BUG} seeds per bug`);
 }

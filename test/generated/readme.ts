@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { findingSeeds } from './benchmarks.ts';
-import type { Measurements } from './measurements.ts';
+import { SEEDS_PER_BUG, type Measurements } from './measurements.ts';
 
 export function readmeWithFigures(readme: string, measured: Measurements, fidelity = readFileSync('docs/fidelity.md', 'utf8')): string {
   const lines = { fidelity: fidelityLine(fidelity), hunts: huntsLine(measured) };
@@ -20,7 +20,7 @@ function fidelityLine(fidelity: string): string {
 
 function huntsLine({ catalog }: Measurements): string {
   return (
-    `Given a CPU minute per bug, Zablab ${catalog.version} [found](docs/benchmarks.md#hunts) ${findingSeeds(catalog).length} of the ${catalog.hunts.length} cataloged bugs that break a guarantee. ` +
+    `Given ${SEEDS_PER_BUG} seeds per bug, Zablab ${catalog.version} [found](docs/benchmarks.md#hunts) ${findingSeeds(catalog).length} of the ${catalog.hunts.length} cataloged bugs that break a guarantee. ` +
     'We tuned the hunts on those bugs, so expect a lower rate on yours.'
   );
 }
