@@ -126,6 +126,8 @@ suite('browser', findChromium(), (chromium) => {
       await button(page, 'Isolate the leader').click();
       await currentSentence(page).getByText('You isolated').waitFor();
       await runCommand(page, '25s');
+      // In a narrower window, Story shares its column with the znodes.
+      await page.setViewportSize({ width: 1100, height: 520 });
       await page.getByText('More below').waitFor();
       expect(await page.locator('.result-actions button').allTextContents()).toEqual(['Why?', 'Replay slowly', 'Try another tickTime', '']);
       await page.locator('.result-body').evaluate((body) => body.scrollTo(0, body.scrollHeight));

@@ -35,6 +35,12 @@ test('a limit on runs ends a hunt at that seed', () => {
   expect(measure('ZOOKEEPER-4306', Infinity, 2)).toMatchObject({ runsMax: 2, hunts: [{ property: null, runs: 2 }] });
 });
 
+test('a limit on runs also ends the search for harm', () => {
+  const huntWithin = (runsMax: number) => measure('ZOOKEEPER-335', Infinity, runsMax).hunts[0];
+  expect(huntWithin(1)).toMatchObject({ property: 'I-SPEC', harm: null });
+  expect(huntWithin(2)).toMatchObject({ property: 'I-SPEC', harm: 'I-LOSS' });
+});
+
 test('`bench` resumes only the results that had the same limit on runs', async () => {
   const stored = readHuntResults();
   const file = join(newFolder(), 'bugs.json');
