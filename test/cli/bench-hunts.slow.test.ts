@@ -41,7 +41,7 @@ test('a limit on runs also ends the search for harm', () => {
   expect(huntWithin(2)).toMatchObject({ property: 'I-SPEC', harm: 'I-LOSS' });
 });
 
-test('`bench` resumes only the results that had the same limit on runs', async () => {
+test.for([{ runsMax: 2 }, { cpuLimitMs: 5000 }])('`bench --runs 1` measures a bug again if its result has %o', async (otherLimit) => {
   const stored = readHuntResults();
   const file = join(newFolder(), 'bugs.json');
   const bench = async (runs: string, ...hunts: object[]) => {
@@ -51,9 +51,20 @@ test('`bench` resumes only the results that had the same limit on runs', async (
   const [other, ...same] = bugsToBenchmark(true)
     .toSorted((a, b) => Number(b.id === 'ZOOKEEPER-4306') - Number(a.id === 'ZOOKEEPER-4306'))
     .map(({ id }) => ({ ...stored.hunts[0]!, mutation: id, runsMax: 1 }));
-  const results = await bench('1', { ...other, runsMax: 2 }, ...same);
+  const results = await bench('1', { ...other, ...otherLimit }, ...same);
   expect(results).toEqual(expect.arrayContaining(same));
   expect(results).toContainEqual(expect.objectContaining({ mutation: other!.mutation, runsMax: 1, deviations: null }));
+});
+
+test('a result names a clock that could end its runs, and so does the command that repeats it', async () => {
+  expect(measure('ZOOKEEPER-4306', 0, 2)).toMatchObject({ runsMax: 2, cpuLimitMs: 0 });
+
+  const stored = readHuntResults();
+  const hunts = bugsToBenchmark(false).map(({ id }) => ({ ...stored.hunts[0]!, mutation: id, runsMax: 2, cpuLimitMs: 5000 }));
+  const file = join(newFolder(), 'bugs.json');
+  writeFileSync(file, JSON.stringify({ ...stored, version: VERSION, hunts }));
+  const { out } = await zablab(['bench', 'hunt', '--quick', '--runs', '2', '--cpu-limit', '5s', '--results', file, '--markdown']);
+  expect(out).toContain('npx zablab bench hunt --quick --runs 2 --cpu-limit 5s --markdown');
 });
 
 test('each seed that `releases` names still finds its bug', longBecause('it runs one seed for each sampled bug'), () => {

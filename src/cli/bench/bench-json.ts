@@ -10,6 +10,8 @@ const huntBench = z.strictObject({
   difficulty: z.int(),
   /** The limit on each hunt's runs; absent if there was none. */
   runsMax: z.int().optional(),
+  /** Present if a limit on CPU time could end a hunt before `runsMax`. */
+  cpuLimitMs: z.number().optional(),
   /** One entry per hunt; the seed ranges do not overlap. `property` is the violated property, or null at a limit. `ms` is CPU time. */
   hunts: z.array(
     z.strictObject({

@@ -19,7 +19,7 @@ import { measureGatewayLoads, measureInProcessStartup, measureProcessStartup } f
 import { measureHistory } from './history.ts';
 import { formatHuntMarkdown, formatHuntSummary, formatHuntTable } from './hunt-table.ts';
 import { parseBudget } from '../hunt/options.ts';
-import { bugsToBenchmark, measureHunts, measureSecondsPerBug, SEED_RANGE_SPACING, type HuntBenchLimits } from './hunts.ts';
+import { bugsToBenchmark, hasSameLimits, measureHunts, measureSecondsPerBug, SEED_RANGE_SPACING, type HuntBenchLimits } from './hunts.ts';
 import { currentMachine, describeMachine } from './machine.ts';
 import { assertSameConditions, mergeBenchResults, readBenchResults, writeBenchResults } from './results-file.ts';
 import { measureLock, measureSeeds, measureWrites } from './library.ts';
@@ -149,9 +149,19 @@ export async function benchCommand(named: string | undefined, flags: BenchFlags,
 
   if (terminal.errIsTerminal) terminal.err('\r\u001B[2K');
   const bench = benchOf(isComplete);
-  if (flags.markdown === true && flags.json !== true) terminal.data(formatHuntMarkdown(bench, `npx zablab bench ${part ?? ''} --markdown`));
+  if (flags.markdown === true && flags.json !== true) terminal.data(formatHuntMarkdown(bench, markdownCommand(part, flags)));
   else printResult(terminal, flags, formatBenchReport(bench, isDetailed(flags)));
   return isComplete ? EXIT_CODE.ok : EXIT_CODE.interrupted;
+}
+
+/** The command that repeats a measurement, with its limits. */
+function markdownCommand(part: BenchPart | undefined, { quick, runs, cpuLimit }: BenchFlags): string {
+  const limits = [
+    ...(quick === true ? ['--quick'] : []),
+    ...(runs === undefined ? [] : ['--runs', runs]),
+    ...(cpuLimit === undefined ? [] : ['--cpu-limit', cpuLimit]),
+  ];
+  return ['npx zablab bench', part, ...limits, '--markdown'].join(' ');
 }
 
 function checkFlags(part: BenchPart | undefined, { markdown, cpuLimit, runs }: BenchFlags): void {
@@ -214,7 +224,7 @@ function huntMeasurement(part: 'hunt' | 'all-bugs', flags: BenchFlags, earlier: 
   return {
     mutations: bugsToBenchmark(part === 'all-bugs'),
     measure: (mutation) => measureHunts(mutation, size),
-    earlier: (earlier?.hunts ?? []).filter((bug) => bug.hunts.length === ranges && (bug.runsMax ?? Infinity) === runsMax),
+    earlier: (earlier?.hunts ?? []).filter((bug) => hasSameLimits(bug, size)),
   };
 }
 
