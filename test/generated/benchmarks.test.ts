@@ -39,7 +39,7 @@ test.for([
 });
 
 test('a release notices every measurement of another version', () => {
-  expect(listOutdatedMeasurements(SAVED.speed.version)).not.toContain(MEASUREMENT_FILES.speed);
+  expect(listOutdatedMeasurements(SAVED.speed.version)).toEqual([]);
   expect(listOutdatedMeasurements('99.0.0')).toEqual(Object.values(MEASUREMENT_FILES));
 });
 

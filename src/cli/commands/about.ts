@@ -77,7 +77,7 @@ export function addBench(program: ZablabCommand, terminal: Terminal, finish: Exi
     .addOption(sharedOption('--level', "detail adds each figure's range, target, and peers"))
     .addOption(sharedOption('--json'))
     .option('--markdown', 'for hunt and all-bugs: print the results as Markdown')
-    .option('--runs <n>', 'number of runs (per bug of hunt and all-bugs, so that every machine finds the same bugs)')
+    .option('--runs <n>', 'number of runs (per bug, for hunt and all-bugs, so that every machine finds the same bugs)')
     .option(
       '--cpu-limit <time>',
       'for hunt, all-bugs, and releases: CPU time after which to give up on a bug (default: 3min, 2min for releases, or none with --runs)',
