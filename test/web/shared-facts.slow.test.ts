@@ -20,6 +20,7 @@ import { stallLabels } from '../../web/text/timeline.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
+import { everyNth } from '../support/sample.ts';
 import { chartAt, electionUs } from './chart-oracles.ts';
 import { openLive, playTo } from './live-run.ts';
 import { ALL, NOTHING, sessionAt } from './moment.ts';
@@ -60,6 +61,39 @@ test('an outage lasts from the first kill if the next leader is killed before an
 
   const { event } = logOf(session).live.steps.findLast(({ facts }) => facts.kind === 'established')!;
   expect(chartAt(session, event).rows.map(({ detail }) => detail)).not.toContain('for 4 candidates');
+});
+
+test('an outage lasts from the partition, at whichever moment of the takeover it is healed', () => {
+  const isolated = () => playTo(openLive(), 3.1, { isolate: 'leader' });
+  const { steps } = logOf(playTo(isolated(), 16)).live;
+  const moments = steps.filter(({ at, sequence }) => at > 3.1e6 && sequence.topic === 'election').map(({ at }) => at / 1e6);
+  const heals = [moments[0]! - 0.01, ...everyNth(moments, 3), moments.at(-1)!];
+  const starts = heals.map((second) => cardOf(playTo(playTo(isolated(), second, { heal: 'all' }), 22)).downtime?.from);
+
+  expect(moments.length).toBeGreaterThan(2);
+  expect(starts).toEqual(heals.map(() => 3.1e6));
+});
+
+test("before its card is due, an outage begins at its fault, and not at the servers' first start", () => {
+  const session = open(`
+name: Facts
+clients: [{ name: alice, timeout: 30s }]
+script:
+  - until: alice is connected
+  - { pick: leader, as: old }
+  - move: { client: alice, to: old }
+  - until: alice is connected to old
+  - partition: [[old, alice]]
+  - { alice: create /a, async: true }
+  - until: leader is not old
+  - heal: all
+  - until: old is FOLLOWING
+`);
+  const { stalls } = frameAt(playTo(session, 14), ALL).timeline!;
+  const { actions, results } = logOf(session).live.faults;
+
+  expect(results).toEqual([]);
+  expect(stalls).toMatchObject([{ from: actions.find(({ isRepair }) => !isRepair)!.at, isDowntime: true }]);
 });
 
 test('an outage has one length on the card and the strip, and what the clients measured is in Metrics', () => {

@@ -17,23 +17,27 @@ export function findDowntime(
   winner: RoleChange | undefined,
   stall: Stall | undefined,
 ): Downtime | null {
-  const recoveredAt = winner?.at ?? (stall?.hasResumed === true ? stall.from : null);
-  if (recoveredAt === null) return null;
-
-  const before = actions.filter(({ at }) => at <= recoveredAt);
-  const lostAt = findQuorumLoss(before);
-  if (winner === undefined) return stall === undefined || lostAt === Infinity ? null : { from: lostAt, to: stall.to };
+  if (winner === undefined) {
+    if (stall?.hasResumed !== true) return null;
+    const lostAt = findQuorumLoss(actions.filter(({ at }) => at <= stall.from));
+    return lostAt === Infinity ? null : { from: lostAt, to: stall.to };
+  }
 
   const former = eventLog.processes.servers.findLast(({ role, event }) => role === 'leader' && event < winner.event);
   if (former === undefined) return null;
 
+  // What's done during the election can't have begun the outage, and a repair doesn't end it while a write is still waiting.
+  const electionStart = findElectionStart(eventLog, former, winner);
+  const causes = actions.filter(({ at }) => at <= electionStart);
+  const waitingSince = stall !== undefined && stall.to >= electionStart ? stall.from : Infinity;
+  const lostAt = findQuorumLoss(causes.filter(({ at, hasQuorum }) => !hasQuorum || at <= waitingSince));
+
   // A fault such as `stop` or a stalled thread leaves the quorum in place at first.
-  const from = Math.min(lostAt, findElectionStart(eventLog, former, winner));
-  const to = findFirstReturn(eventLog, winner);
+  const from = Math.min(lostAt, electionStart);
   if (stall !== undefined && stall.to < from) return null;
 
-  const stalledAt = lostAt === Infinity ? Math.max(stall?.from ?? Infinity, before.at(-1)?.at ?? 0) : Infinity;
-  return { from: Math.min(from, stalledAt), to };
+  const stalledAt = lostAt === Infinity ? Math.max(stall?.from ?? Infinity, causes.at(-1)?.at ?? 0) : Infinity;
+  return { from: Math.min(from, stalledAt), to: findFirstReturn(eventLog, winner) };
 }
 
 /** Returns the downtime that a stall's card will report, or its part so far; null if there's none, or if the card is already there at event `id`. */
@@ -43,10 +47,11 @@ export function predictDowntime(eventLog: EventLog, stall: Stall, id: number): D
   if (card !== undefined && stall.isOver && stall.to <= card.at) return null;
 
   const since = card?.isSettled === false ? card.faults[0].event - 1 : (card?.event ?? 0);
-  const pending = actions.slice(countUpToEvent(actions, since), countUpToEvent(actions, id));
-  const onset = pending.find(({ isRepair }) => !isRepair);
+  const recent = actions.slice(countUpToEvent(actions, since), countUpToEvent(actions, id));
+  const onset = recent.find(({ isRepair }) => !isRepair);
   if (onset === undefined) return null;
 
+  const pending = recent.slice(recent.indexOf(onset));
   const winners = eventLog.processes.servers.filter(({ role, event }) => role === 'leader' && event >= onset.event && event <= id);
   if (winners.length > 1) return null;
   if (stall.isOver) return findDowntime(eventLog, pending, winners[0], stall);
