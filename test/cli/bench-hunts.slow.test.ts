@@ -32,7 +32,9 @@ test(
 );
 
 test('a limit on runs ends a hunt at that seed', () => {
-  expect(measure('ZOOKEEPER-4306', Infinity, 2)).toMatchObject({ runsMax: 2, hunts: [{ property: null, runs: 2 }] });
+  const result = measure('ZOOKEEPER-4306', Infinity, 2);
+  expect(result).toMatchObject({ runsMax: 2, hunts: [{ property: null, runs: 2 }] });
+  expect(formatHuntSummary([result])).toContain('0 of 1 hunts found their bug within 2 seeds.');
 });
 
 test('a limit on runs also ends the search for harm', () => {

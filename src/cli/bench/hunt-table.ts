@@ -1,5 +1,5 @@
 /** Tables of hunt figures, one bug per line: for the terminal, and as a Markdown page. */
-import { formatCount } from '../../base/english.ts';
+import { formatCount, pluralize } from '../../base/english.ts';
 import { listBuiltInScenarios } from '../io/scenario-input.ts';
 import { formatTable } from '../io/terminal.ts';
 import type { BenchJson, HuntBenchJson } from './bench-json.ts';
@@ -16,13 +16,20 @@ export function formatHuntSummary(bugs: readonly HuntBenchJson[]): string {
   const found = times.filter((ms) => ms < Infinity).length;
   const rules = bugs.flatMap(({ hunts }) => hunts.filter(({ harm }) => harm !== undefined));
   const missed = bugs.filter(({ hunts }) => hunts.every(({ property }) => property === null)).map(({ mutation }) => mutation);
-  const lines = [`${found} of ${times.length} hunts found their bug. Median CPU time per bug: ${timeCell(quantile(times, 0.5))}`];
+  const lines = [
+    `${found} of ${times.length} hunts found their bug${limitText(bugs)}. Median CPU time per bug: ${timeCell(quantile(times, 0.5))}`,
+  ];
   if (rules.length > 0)
     lines.push(
       `Found as a broken rule: ${rules.length}. Of those, extended into harm: ${rules.filter(({ harm }) => harm !== null).length}`,
     );
   if (missed.length > 0) lines.push(`Missed: ${missed.join(', ')}`);
   return `\n${lines.join('\n')}\n`;
+}
+
+/** Names the limit on seeds, if it was the only one. The bugs of one measurement share their limits. */
+function limitText([bug]: readonly HuntBenchJson[]): string {
+  return bug?.runsMax === undefined || bug.cpuLimitMs !== undefined ? '' : ` within ${pluralize(bug.runsMax, 'seed')}`;
 }
 
 /** Returns the Markdown page. `command` is the command line that produced it. */

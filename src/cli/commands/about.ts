@@ -82,7 +82,10 @@ export function addBench(program: ZablabCommand, terminal: Terminal, finish: Exi
       '--cpu-limit <time>',
       'for hunt, all-bugs, and releases: CPU time after which to give up on a bug (default: 3min, 2min for releases, or none with --runs)',
     )
-    .option('--results <file>', 'add the results to this file, from which hunt, all-bugs, and releases resume')
+    .option(
+      '--results <file>',
+      'add the results to this file, from which hunt, all-bugs, and releases resume (another --runs replaces them)',
+    )
     .addOption(sharedOption('--quiet'))
     .examples(HELP_EXAMPLES.bench)
     .action(async (part: string | undefined, flags: BenchFlags) => {

@@ -223,8 +223,8 @@ See docs/reference/verbs.md for the full list of verbs.
 Examples:
   zablab bench
   zablab bench --quick --json
-  zablab bench hunt                             time how quickly hunts find well-known bugs (takes minutes)
-  zablab bench all-bugs --results bugs.json     do the same for every bug (takes an hour, but can be resumed)
+  zablab bench hunt                                       time how quickly hunts find well-known bugs (takes minutes)
+  zablab bench all-bugs --runs 300 --results bugs.json    count the bugs that 300 seeds find (takes an hour, but can be resumed)
   zablab bench gateway                          compare with real ZooKeeper, if the Debian package is installed
 `,
 } as const;

@@ -34,6 +34,7 @@ test.for([
   ['does it run on Windows', 'limits#platforms'],
   ['how do I export grades to Moodle', 'grading#moodle'],
   ['change the port of the web UI', 'reference#zablab-page'],
+  ['whole run', 'reference/workbench#whole-run'],
   ['what port does the web UI use', 'installation#the-web-uis-port'],
   ['which port does the web UI listen on', 'installation#the-web-uis-port'],
   ['how do I run the web UI on another port', 'installation#the-web-uis-port'],
