@@ -84,6 +84,15 @@ The real side is ZooKeeper ${speed.zooKeeper}.
 ${table(['Measurement', 'Zablab', 'ZooKeeper'], rows)}`;
 }
 
+function plantedMisses(measured: Measurements): string {
+  const kinds = [
+    [countPlanted(measured, 'unnoticed'), 'changed a run without violating an invariant'],
+    [countPlanted(measured, 'unchanged'), 'never changed a run'],
+  ] as const;
+  const misses = kinds.filter(([count]) => count > 0).map((kind) => kind.join(' '));
+  return misses.length === 0 ? '' : ` Another ${misses.join(', and ')}.`;
+}
+
 function hunts(measured: Measurements): string {
   const { speed, catalog, planted, alarms } = measured;
   const seeds = findingSeeds(catalog);
@@ -102,12 +111,12 @@ by seed ${quantile(seeds, 0.5)}, and the last at seed ${Math.max(...seeds)}.
 
 Those hunts miss ${missed.length === 0 ? 'no bug' : joinWithAnd(missed)}. Other seeds would miss other bugs.
 
-\`npm run hunt:planted -- unseen --runs ${SEEDS_PER_BUG}\` finds ${countPlanted(measured, 'found')} of ${planted.bugs.length} [bugs outside the catalog](reference/hunts.md#bugs-outside-the-catalog) with the same seeds. Of the bugs that it missed,
-${countPlanted(measured, 'unnoticed')} changed a run without violating an invariant, and ${countPlanted(measured, 'unchanged')} never changed a run. The invariants and strategies were written with all these bugs in view, so expect a lower rate for new ones.
+\`npm run hunt:planted -- unseen --runs ${SEEDS_PER_BUG}\` finds ${countPlanted(measured, 'found')} of ${planted.bugs.length} [bugs outside the catalog](reference/hunts.md#bugs-outside-the-catalog) with the same seeds.${plantedMisses(measured)}
+The invariants and strategies were written with all these bugs in view, so expect a lower rate for new ones.
 
 To see how well hunts find mistakes in [applications](applications.md), run \`npx zablab bench applications\`.
 
-\`npm run hunt:release\` counts alarms, which are violations that no known bug explains. In ${alarms.version}, it found these:
+\`npm run hunt:release\` counts alarms, which are violations that no known bug explains:
 
 ${table(['Preset or application', 'Seeds', 'Alarms'], alarmRows)}
 Other seeds may raise an alarm. It can be a new bug, a flawed check, or a setting that stops ZooKeeper too, such as \`leaderConnectDelayDuringRetryMs: 0\`.
