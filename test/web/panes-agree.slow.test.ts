@@ -62,9 +62,9 @@ function* compareLeaders(session: Session, { stage, live, logs, timeline, cursor
   const leader = stage.servers.find(({ name }) => name === condition.leader)!;
   const term = timeline!.strip[1]!.spans.findLast(({ from, to }) => from <= cursor.time && cursor.time <= to);
   if (leader.role !== 'leading') yield `the caption says that ${leader.name} leads, but its card says ${leader.role}`;
-  // With a bug, two servers can lead the same epoch.
+  // With a bug, two servers can each lead a quorum, and the strip has the later one.
   const named = stage.servers.find(({ name }) => name === term?.name);
-  if (named?.role !== 'leading' || named.epoch !== leader.epoch)
+  if (named?.role !== 'leading' || named.epoch < leader.epoch)
     yield `the caption says that ${leader.name} leads, but the strip says ${term?.name}`;
   if (!hasQuorum) yield 'the caption has a working leader, but the picture has no quorum';
 }
