@@ -64,14 +64,14 @@ test('an outage lasts from the first kill if the next leader is killed before an
 });
 
 test('an outage lasts from the partition, at whichever moment of the takeover it is healed', () => {
-  const isolated = () => playTo(openLive(), 3.1, { isolate: 'leader' });
+  const isolated = () => playTo(openLive(), 3.4, { isolate: 'leader' });
   const { steps } = logOf(playTo(isolated(), 16)).live;
-  const moments = steps.filter(({ at, sequence }) => at > 3.1e6 && sequence.topic === 'election').map(({ at }) => at / 1e6);
+  const moments = steps.filter(({ at, sequence }) => at > 3.4e6 && sequence.topic === 'election').map(({ at }) => at / 1e6);
   const heals = [moments[0]! - 0.01, ...everyNth(moments, 3), moments.at(-1)!];
   const starts = heals.map((second) => cardOf(playTo(playTo(isolated(), second, { heal: 'all' }), 22)).downtime?.from);
 
   expect(moments.length).toBeGreaterThan(2);
-  expect(starts).toEqual(heals.map(() => 3.1e6));
+  expect(starts).toEqual(heals.map(() => 3.4e6));
 });
 
 test("before its card is due, an outage begins at its fault, and not at the servers' first start", () => {
