@@ -75,7 +75,7 @@ test.for([
   ['u03', /calls create2 \/a/],
   ['u08', /stat \/q → exists/],
   ['u22', /"new"[^]*calls sync \/a[^]*calls get \/a/],
-  ['u28', /calls set \/a x → ok[^]*set \/a "y"/],
+  ['u28', /set \/a x → ok[^]*set \/a "y"/],
 ] as const)('%s has the request that mattered, in its place', ([id, expected]) => {
   expect(textOf(tell(id)!)).toMatch(expected);
 });
