@@ -63,15 +63,36 @@ test('an outage lasts from the first kill if the next leader is killed before an
   expect(chartAt(session, event).rows.map(({ detail }) => detail)).not.toContain('for 4 candidates');
 });
 
-test('an outage lasts from the partition, at whichever moment of the takeover it is healed', () => {
+test('an outage lasts from the partition, on the card and the strip, at whichever moment of the takeover it is healed', () => {
+  // After a partition at this time, TCP's backoff outlasts the followers' timeout, so even a heal before the election is too late.
   const isolated = () => playTo(openLive(), 3.4, { isolate: 'leader' });
   const { steps } = logOf(playTo(isolated(), 16)).live;
   const moments = steps.filter(({ at, sequence }) => at > 3.4e6 && sequence.topic === 'election').map(({ at }) => at / 1e6);
-  const heals = [moments[0]! - 0.01, ...everyNth(moments, 3), moments.at(-1)!];
-  const starts = heals.map((second) => cardOf(playTo(playTo(isolated(), second, { heal: 'all' }), 22)).downtime?.from);
-
   expect(moments.length).toBeGreaterThan(2);
-  expect(starts).toEqual(heals.map(() => 3.4e6));
+
+  for (const second of [moments[0]! - 0.01, ...everyNth(moments, 3), moments.at(-1)!]) {
+    const session = playTo(isolated(), second, { heal: 'all' });
+    for (const later of [0.005, 0.05, 0.3, 1]) {
+      expect(frameAt(playTo(session, second + later), ALL).timeline!.stalls).toMatchObject([{ from: 3.4e6, isDowntime: true }]);
+    }
+    expect(cardOf(playTo(session, 22)).downtime?.from).toBe(3.4e6);
+  }
+});
+
+test('an outage leaves out a fault that was repaired in time, even if the clients have been waiting since before it', () => {
+  const session = playTo(openLive(), 3.1, { partition: [['alice', 'bob']] });
+  playTo(playTo(session, 4, { pause: 'leader' }), 4.05, { resume: 'all' });
+  playTo(playTo(session, 8, { kill: 'leader' }), 8.1, { heal: 'all' });
+
+  expect(cardOf(playTo(session, 14)).downtime?.from).toBe(8e6);
+});
+
+test("an outage doesn't begin at a heal that leaves a spare follower in TCP's backoff", () => {
+  const session = playTo(playTo(openLive(), 3.4, { isolate: 's1' }), 7.9, { heal: 'all' });
+  playTo(playTo(session, 8, { kill: 'leader' }), 16);
+
+  expect(logOf(session).live.faults.actions.at(-2)?.backoffUs).toBeGreaterThan(100_000);
+  expect(frameAt(session, ALL).timeline!.stalls.at(-1)).toMatchObject({ from: 8e6, isDowntime: true });
 });
 
 test("before its card is due, an outage begins at its fault, and not at the servers' first start", () => {

@@ -19,24 +19,23 @@ export function findDowntime(
 ): Downtime | null {
   if (winner === undefined) {
     if (stall?.hasResumed !== true) return null;
-    const lostAt = findQuorumLoss(actions.filter(({ at }) => at <= stall.from));
+    const lostAt = findQuorumLoss(actions, stall.from);
     return lostAt === Infinity ? null : { from: lostAt, to: stall.to };
   }
 
   const former = eventLog.processes.servers.findLast(({ role, event }) => role === 'leader' && event < winner.event);
   if (former === undefined) return null;
 
-  // What's done during the election can't have begun the outage, and a repair doesn't end it while a write is still waiting.
+  // What's done during the election can't have begun the outage.
   const electionStart = findElectionStart(eventLog, former, winner);
-  const causes = actions.filter(({ at }) => at <= electionStart);
-  const waitingSince = stall !== undefined && stall.to >= electionStart ? stall.from : Infinity;
-  const lostAt = findQuorumLoss(causes.filter(({ at, hasQuorum }) => !hasQuorum || at <= waitingSince));
+  const lostAt = findQuorumLoss(actions, electionStart);
 
   // A fault such as `stop` or a stalled thread leaves the quorum in place at first.
   const from = Math.min(lostAt, electionStart);
   if (stall !== undefined && stall.to < from) return null;
 
-  const stalledAt = lostAt === Infinity ? Math.max(stall?.from ?? Infinity, causes.at(-1)?.at ?? 0) : Infinity;
+  const cause = actions.findLast(({ at }) => at <= electionStart);
+  const stalledAt = lostAt === Infinity ? Math.max(stall?.from ?? Infinity, cause?.at ?? 0) : Infinity;
   return { from: Math.min(from, stalledAt), to: findFirstReturn(eventLog, winner) };
 }
 
@@ -54,15 +53,18 @@ export function predictDowntime(eventLog: EventLog, stall: Stall, id: number): D
   const pending = recent.slice(recent.indexOf(onset));
   const winners = eventLog.processes.servers.filter(({ role, event }) => role === 'leader' && event >= onset.event && event <= id);
   if (winners.length > 1) return null;
-  if (stall.isOver) return findDowntime(eventLog, pending, winners[0], stall);
 
-  const lostAt = findQuorumLoss(pending);
-  return lostAt === Infinity ? null : { from: lostAt, to: stall.to };
+  const downtime = findDowntime(eventLog, pending, winners[0], stall);
+  if (stall.isOver) return downtime;
+
+  const from = downtime?.from ?? Math.min(findQuorumLoss(pending, stall.from), findQuorumLoss(pending, stall.to));
+  return from === Infinity ? null : { from, to: stall.to };
 }
 
-/** Returns when the actions cost the working quorum for the last time; Infinity if it's there after them. */
-function findQuorumLoss(actions: readonly FaultAction[]): number {
-  return actions[actions.findLastIndex(({ hasQuorum }) => hasQuorum) + 1]?.at ?? Infinity;
+/** Returns since when the actions have cost the working quorum; Infinity if it's there at `time`. A repair counts once TCP's backoff is over. */
+function findQuorumLoss(actions: readonly FaultAction[], time: number): number {
+  const lastWorking = actions.findLastIndex(({ at, hasQuorum, backoffUs = 0 }) => hasQuorum && at + backoffUs <= time);
+  return actions.slice(lastWorking + 1).find(({ at, hasQuorum }) => !hasQuorum && at <= time)?.at ?? Infinity;
 }
 
 function findElectionStart({ live: { steps } }: EventLog, former: RoleChange, winner: RoleChange): number {
