@@ -64,8 +64,8 @@ function* compareLeaders(session: Session, { stage, live, logs, timeline, cursor
   if (leader.role !== 'leading') yield `the caption says that ${leader.name} leads, but its card says ${leader.role}`;
   // With a bug, two servers can each lead a quorum, and the strip has the later one.
   const named = stage.servers.find(({ name }) => name === term?.name);
-  if (named?.role !== 'leading' || named.epoch < leader.epoch)
-    yield `the caption says that ${leader.name} leads, but the strip says ${term?.name}`;
+  const isRival = activeBranch(session).run.mutations.length > 0 && named?.role === 'leading' && named.epoch >= leader.epoch;
+  if (named !== leader && !isRival) yield `the caption says that ${leader.name} leads, but the strip says ${term?.name}`;
   if (!hasQuorum) yield 'the caption has a working leader, but the picture has no quorum';
 }
 
