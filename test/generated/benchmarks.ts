@@ -90,7 +90,7 @@ function plantedMisses(measured: Measurements): string {
     [countPlanted(measured, 'unchanged'), 'never changed a run'],
   ] as const;
   const misses = kinds.filter(([count]) => count > 0).map((kind) => kind.join(' '));
-  return misses.length === 0 ? '' : ` Another ${misses.join(', and ')}.`;
+  return misses.length === 0 ? '' : ` Of the misses, ${misses.join(', and ')}.`;
 }
 
 function hunts(measured: Measurements): string {

@@ -84,7 +84,7 @@ export function addBench(program: ZablabCommand, terminal: Terminal, finish: Exi
     )
     .option(
       '--results <file>',
-      'add the results to this file, from which hunt, all-bugs, and releases resume (another --runs replaces them)',
+      'add the results to this file, from which hunt, all-bugs, and releases resume (a count by --runs needs the same limits)',
     )
     .addOption(sharedOption('--quiet'))
     .examples(HELP_EXAMPLES.bench)

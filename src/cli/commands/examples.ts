@@ -225,6 +225,6 @@ Examples:
   zablab bench --quick --json
   zablab bench hunt                                       time how quickly hunts find well-known bugs (takes minutes)
   zablab bench all-bugs --runs 300 --results bugs.json    count the bugs that 300 seeds find (takes an hour, but can be resumed)
-  zablab bench gateway                          compare with real ZooKeeper, if the Debian package is installed
+  zablab bench gateway                                    compare with real ZooKeeper, if the Debian package is installed
 `,
 } as const;
