@@ -84,18 +84,19 @@ The real side is ZooKeeper ${speed.zooKeeper}.
 ${table(['Measurement', 'Zablab', 'ZooKeeper'], rows)}`;
 }
 
-function plantedMisses(measured: Measurements): string {
-  const kinds = [
-    [countPlanted(measured, 'unnoticed'), 'changed a run without violating an invariant'],
-    [countPlanted(measured, 'unchanged'), 'never changed a run'],
-  ] as const;
-  const misses = kinds.filter(([count]) => count > 0).map((kind) => kind.join(' '));
-  return misses.length === 0 ? '' : ` Of the misses, ${misses.join(', and ')}.`;
+function plantedMisses({ planted }: Measurements): string {
+  const misses = planted.bugs
+    .filter(({ outcome }) => outcome !== 'found')
+    .map(({ id, outcome }) => `${id} (${outcome === 'unnoticed' ? 'it changed a run, but violated no invariant' : 'it changed no run'})`);
+  return misses.length === 0 ? '' : ` It misses ${joinWithAnd(misses)}.`;
 }
 
 function hunts(measured: Measurements): string {
   const { speed, catalog, planted, alarms } = measured;
   const seeds = findingSeeds(catalog);
+  const [median, last] = [quantile(seeds, 0.5), Math.max(...seeds)];
+  const foundAt = (seed: number): string =>
+    catalog.hunts.find((bug) => bug.hunts[0]!.property !== null && bug.hunts[0]!.runs === seed)!.mutation;
   const missed = catalog.hunts.filter((bug) => bug.hunts[0]!.property === null).map(({ mutation }) => mutation);
   const alarmRows = alarms.hunts.map((hunt) => [
     code(hunt.target),
@@ -107,7 +108,8 @@ function hunts(measured: Measurements): string {
 A default hunt lasts one minute, and tries about ${firstMinuteSeeds(speed)} seeds on ${speed.machine.cores} cores. Once Node has optimized the code, each core tries about ${warmSeedsPerMinute(speed)} a minute (\`npx zablab bench simulator\`).
 
 \`npx zablab bench all-bugs --runs ${SEEDS_PER_BUG}\` hunts each cataloged bug that violates an invariant, with seeds 1 to ${SEEDS_PER_BUG}. Of the ${catalog.hunts.length} in ${catalog.version}, it finds ${seeds.length}: half of those
-by seed ${quantile(seeds, 0.5)}, and the last at seed ${Math.max(...seeds)}.
+by seed ${median}, and the last, ${foundAt(last)}, at seed ${last}. That takes about an hour, but you can repeat one bug's hunt alone:
+\`npx zablab hunt --bug ${foundAt(median)} --runs ${SEEDS_PER_BUG}\` stops at seed ${median}.
 
 Those hunts miss ${missed.length === 0 ? 'no bug' : joinWithAnd(missed)}. Other seeds would miss other bugs.
 

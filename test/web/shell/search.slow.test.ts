@@ -38,6 +38,8 @@ test.for([
   ['what port does the web UI use', 'installation#the-web-uis-port'],
   ['which port does the web UI listen on', 'installation#the-web-uis-port'],
   ['how do I run the web UI on another port', 'installation#the-web-uis-port'],
+  ['how many bugs does it find', 'benchmarks#hunts'],
+  ['upgrade zablab', 'installation#upgrade-or-uninstall'],
   ['partial credit', 'reference/course#how-points-are-given'],
   ['figure 8', 'reference/course#what-lab-7s-grader-catches'],
   ['how long does grading take', 'grading#how-long-grading-takes'],
