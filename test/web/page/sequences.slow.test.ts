@@ -19,7 +19,6 @@ const SEQUENCES: Readonly<Record<Subject, number>> = {
 };
 const TRIED = (Object.keys(SEQUENCES) as Subject[]).filter((subject) => SEQUENCES[subject] > 0);
 
-/** Beside other files, a subject's full share takes about ten minutes. */
-const OPTIONS = { ...longBecause('each sequence opens four pages'), timeout: 1_800_000 };
-
-test.for(TRIED)('on %s, hurrying and round trips change nothing', OPTIONS, (subject) => checkSequences(subject, SEQUENCES[subject]));
+test.for(TRIED)('on %s, hurrying and round trips change nothing', longBecause('each sequence opens four pages'), (subject) =>
+  checkSequences(subject, SEQUENCES[subject]),
+);
