@@ -14,10 +14,10 @@ test('the page and the README both follow the saved measurements', () => {
     alarms.hunts = [{ target: 'fixed', first: 11, last: 1010, alarms: 7 }];
     speed.figures.find(({ id }) => id === 'judged-runs')!.value = 1234;
     for (const [i, bug] of catalog.hunts.entries()) Object.assign(bug.hunts[0]!, { property: i < 3 ? 'I-LOSS' : null, runs: 300 });
-    planted.bugs = ['found', 'unnoticed', 'unchanged', 'unchanged'].map((outcome) => ({ outcome, runs: 300 }));
+    planted.bugs = ['found', 'unnoticed', 'unchanged'].map((outcome, i) => ({ id: `u${i}`, outcome, runs: 300 }));
   });
   expect(benchmarksPage(changed)).toMatch(
-    /570 seeds on .* 74,000 a minute[^]*it finds 3:[^]*finds 1 of 4 [^]*1 changed a run without violating an invariant, and 2 never/,
+    /570 seeds on .* 74,000 a minute[^]*it finds 3:[^]*stops at seed 300[^]*finds 1 of 3 .* u1 \(it changed a run, .* u2 \(it changed no run/,
   );
   expect(readmeWithFigures(README, changed)).toMatch(/ 3 of the .* We tuned the hunts/);
 });
@@ -48,6 +48,6 @@ test('hunts with another limit than the manual states are refused', () => {
 });
 
 test('a hunt that a clock ended is refused', () => {
-  const bugs = [{ outcome: 'unchanged', runs: 299 }];
+  const bugs = [{ id: 'u1', outcome: 'unchanged', runs: 299 }];
   expect(() => benchmarksPage({ ...SAVED, planted: { ...SAVED.planted, bugs } })).toThrow('300 seeds');
 });

@@ -19,7 +19,7 @@ export interface Measurements {
   readonly planted: {
     readonly version: string;
     readonly runsMax: number | null;
-    readonly bugs: readonly { readonly outcome: string; readonly runs: number }[];
+    readonly bugs: readonly { readonly id: string; readonly outcome: string; readonly runs: number }[];
   };
   readonly alarms: {
     readonly version: string;

@@ -47,9 +47,9 @@ test.for(SEEDS)('a run, the library, and the workbench give the same counts, tim
     errors: outage.requests!.errors,
   });
   // Any open wait can still raise a measurement, but the workbench says "at least" only of the wait that it shows.
-  const shown = { ...outage, atLeast: whole.isOutageOpen ? outage.atLeast : undefined };
-  expect(whole.isUnfinished, text).toBe(outage.atLeast !== undefined);
-  expect(!hasAmount(outage) || formatOutage(whole) === formatMeasurement(shown), text).toBe(true);
+  const { atLeast, ...exact } = outage;
+  expect(whole.isUnfinished, text).toBe(atLeast !== undefined);
+  expect(!hasAmount(outage) || formatOutage(whole) === formatMeasurement(whole.isOutageOpen ? outage : exact), text).toBe(true);
   const writes = history.requests.filter(({ isWrite }) => isWrite).map(statusOf);
   const score = Object.fromEntries(OUTCOMES.map((outcome) => [outcome, writes.filter((each) => each === outcome).length]));
   expect(tallyAt(history, result.events), text).toMatchObject(score);
