@@ -17,7 +17,6 @@ import { openRun, runToEnd } from '../src/simulation/run-scenario.ts';
 import { writeFragment } from '../src/scenario/share/fragment.ts';
 import { zablab } from './support/command-line.ts';
 import { newFolder } from './support/folder.ts';
-import { longBecause } from './support/long-test.ts';
 
 const FOLDER = 'test/kept';
 const filesWith = (ending: string): string[] =>
@@ -119,30 +118,26 @@ describe.for(filesWith('hunt.json').map(dirname))('%s', (name) => {
 test.for([
   ['0.2.0', 'mixed'],
   ['0.3.0', 'all'],
-] as const)(
-  'a hunt of version %s resumes with the runs that strategy %s made then',
-  longBecause('it resumes a kept hunt, and repeats it from the start'),
-  async ([version, strategy]) => {
-    const out = newFolder();
-    cpSync(`${FOLDER}/hunt-${version}`, out, { recursive: true });
-    const hunt = async (...argv: string[]) =>
-      JSON.parse(
-        (await zablab(['hunt', '--mutate', 'ZOOKEEPER-2845', '--no-shrink', '--all', '--seeds', '1..10', '--jobs', '1', '--json', ...argv]))
-          .out,
-      );
-    const checkedThen = FAULT_SEARCH_PROPERTIES.filter((id) => id !== 'I-SPEC' && id !== 'I-WORK' && id !== 'I-TIME');
-    const { runs, events, faults } = await hunt('--strategy', strategy, '--invariant', checkedThen.join());
-    expect(await hunt('--out', out, '--resume')).toMatchObject({
-      runs,
-      events,
-      faults,
-      strategy,
-      complete: true,
-      checksSpecification: false,
-      checksLeases: false,
-    });
-  },
-);
+] as const)('a hunt of version %s resumes with the runs that strategy %s made then', async ([version, strategy]) => {
+  const out = newFolder();
+  cpSync(`${FOLDER}/hunt-${version}`, out, { recursive: true });
+  const hunt = async (...argv: string[]) =>
+    JSON.parse(
+      (await zablab(['hunt', '--mutate', 'ZOOKEEPER-2845', '--no-shrink', '--all', '--seeds', '1..10', '--jobs', '1', '--json', ...argv]))
+        .out,
+    );
+  const checkedThen = FAULT_SEARCH_PROPERTIES.filter((id) => id !== 'I-SPEC' && id !== 'I-WORK' && id !== 'I-TIME');
+  const { runs, events, faults } = await hunt('--strategy', strategy, '--invariant', checkedThen.join());
+  expect(await hunt('--out', out, '--resume')).toMatchObject({
+    runs,
+    events,
+    faults,
+    strategy,
+    complete: true,
+    checksSpecification: false,
+    checksLeases: false,
+  });
+});
 
 test.for([
   ['0.4.0', 'I-LOSS'],
@@ -155,17 +150,13 @@ test.for([
   expect(resumed).toMatchObject({ code: 1, out: expect.stringContaining(property) as string });
 });
 
-test(
-  "an application's hunt of version 0.5.0 resumes without the runs that disturb its first start",
-  longBecause('it resumes a kept hunt, and repeats it from the start'),
-  async () => {
-    const out = newFolder();
-    cpSync(`${FOLDER}/hunt-application-0.5.0`, out, { recursive: true });
-    const hunt = 'hunt test/search/from-script/first-start.yaml --runs 16 --no-shrink --jobs 1'.split(' ');
-    expect((await zablab([...hunt, '--resume', '--out', out])).code).toBe(0);
-    expect((await zablab(hunt)).code).toBe(1);
-  },
-);
+test("an application's hunt of version 0.5.0 resumes without the runs that disturb its first start", async () => {
+  const out = newFolder();
+  cpSync(`${FOLDER}/hunt-application-0.5.0`, out, { recursive: true });
+  const hunt = 'hunt test/search/from-script/first-start.yaml --runs 16 --no-shrink --jobs 1'.split(' ');
+  expect((await zablab([...hunt, '--resume', '--out', out])).code).toBe(0);
+  expect((await zablab(hunt)).code).toBe(1);
+});
 
 test('a recording with faults on applications, a workload, and chaos replays exactly', async () => {
   const file = `${FOLDER}/applications.ndjson`;

@@ -1,5 +1,5 @@
 // `npm run test:related -- [BASE]`: runs the quick tier, every changed test file, and the long files that the changes since BASE are most likely to
-// break. It's a guess, so CI still runs everything.
+// break. It's a guess, so CI still runs every file. Like CI, it skips the tests that are tagged `full`.
 
 import { availableParallelism } from 'node:os';
 import { costOf, readDurations, sumCosts } from '../../test/support/durations.ts';

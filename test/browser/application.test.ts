@@ -2,11 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { APPLICATION_TEXT } from '../../web/text/application.ts';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { SCANS } from './long-reasons.ts';
 import { node, region, runCommand, showLanes, workbench } from './workbench.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
@@ -15,7 +13,7 @@ const PHONE = { viewport: { width: 390, height: 760 } };
 suite('browser', findChromium(), (chromium) => {
   const { openAt, problems } = workbench(chromium);
 
-  test('by keyboard, the active master is paused, replaced, resumed, and fenced out', SCANS, async () => {
+  test('by keyboard, the active master is paused, replaced, resumed, and fenced out', async () => {
     const page = await openAt(900, 'apps/master-failover');
     await node(page, /^master1, active, owns \/active/).press('Enter');
     await page.getByRole('menuitem', { name: /^Pause/ }).press('Enter');
@@ -34,26 +32,28 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('Code widens the side pane and keeps the focus, a znode opens Inspect, and the servers bring Logs', async () => {
-      const page = await openAt(900, 'apps/master-failover', LAPTOP);
-      const sideWidth = async () => Math.round((await region(page, 'Side pane').boundingBox())!.width);
-      expect(await page.getByRole('tab').allInnerTexts()).toEqual(['Story', 'Code', 'Inspect']);
-      await page.getByRole('tab', { name: 'Code' }).click();
-      await expect.poll(sideWidth).toBeGreaterThan(480);
-      expect(await page.locator(':focus').innerText()).toBe('Code');
+  test('Code widens the side pane and keeps the focus, a znode opens Inspect, and the servers bring Logs', { tags: ['full'] }, async () => {
+    const page = await openAt(900, 'apps/master-failover', LAPTOP);
+    const sideWidth = async () => Math.round((await region(page, 'Side pane').boundingBox())!.width);
+    expect(await page.getByRole('tab').allInnerTexts()).toEqual(['Story', 'Code', 'Inspect']);
+    await page.getByRole('tab', { name: 'Code' }).click();
+    await expect.poll(sideWidth).toBeGreaterThan(480);
+    expect(await page.locator(':focus').innerText()).toBe('Code');
 
-      await node(page, /^\/active, ephemeral, master1/).click();
-      await region(page, 'Side pane').getByText('/active').filter({ visible: true }).first().waitFor();
-      expect(await page.getByRole('tab', { selected: true }).innerText()).toBe('Inspect');
-      await expect.poll(sideWidth).toBe(360);
+    await node(page, /^\/active, ephemeral, master1/).click();
+    await region(page, 'Side pane').getByText('/active').filter({ visible: true }).first().waitFor();
+    expect(await page.getByRole('tab', { selected: true }).innerText()).toBe('Inspect');
+    await expect.poll(sideWidth).toBe(360);
 
-      await page.getByRole('button', { name: APPLICATION_TEXT.showServers }).press('Enter');
-      await region(page, 'Logs').waitFor();
-      expect(await page.locator(':focus').innerText()).toBe(APPLICATION_TEXT.showApplication);
-    });
+    await page.getByRole('button', { name: APPLICATION_TEXT.showServers }).press('Enter');
+    await region(page, 'Logs').waitFor();
+    expect(await page.locator(':focus').innerText()).toBe(APPLICATION_TEXT.showApplication);
+  });
 
-    test.for([LAPTOP, PHONE])('every fault and its repair are in view, and no card moves ($viewport.width px)', async (options) => {
+  test.for([LAPTOP, PHONE])(
+    'every fault and its repair are in view, and no card moves ($viewport.width px)',
+    { tags: ['full'] },
+    async (options) => {
       const page = await openAt(1500, 'apps/configuration', { ...options, colorScheme: 'dark', reducedMotion: 'reduce' });
       const before = await node(page, /^database/).boundingBox();
       await page.getByRole('button', { name: /^Cut a worker off/ }).click();
@@ -68,22 +68,22 @@ suite('browser', findChromium(), (chromium) => {
       expect(covered).toEqual([]);
       expect(await node(page, /^database/).boundingBox()).toEqual(before);
       expect(await accessibilityViolations(page)).toEqual([]);
-    });
+    },
+  );
 
-    test('an option’s switch replays the same faults without opening Code', async () => {
-      const page = await openAt(900, 'apps/master-failover', LAPTOP);
-      await page.getByRole('button', { name: /^Freeze it/ }).click();
-      await page.getByRole('button', { name: 'Unfreeze master1' }).waitFor();
-      await runCommand(page, '20s');
-      await page.getByTitle('journal refused master1: fenced').waitFor();
+  test('an option’s switch replays the same faults without opening Code', { tags: ['full'] }, async () => {
+    const page = await openAt(900, 'apps/master-failover', LAPTOP);
+    await page.getByRole('button', { name: /^Freeze it/ }).click();
+    await page.getByRole('button', { name: 'Unfreeze master1' }).waitFor();
+    await runCommand(page, '20s');
+    await page.getByTitle('journal refused master1: fenced').waitFor();
 
-      await page.locator('.try-bar .ui-switch').click();
-      await page.locator('.violation-steps').waitFor();
-      await page.locator('.try-bar .ui-switch').click();
-      await page.locator('.violation-steps').waitFor({ state: 'detached' });
-      expect(await page.getByRole('switch', { name: 'fencing' }).isChecked()).toBe(true);
-      expect(await page.getByRole('tab', { selected: true }).innerText()).toBe('Story');
-      expect(problems).toEqual([]);
-    });
+    await page.locator('.try-bar .ui-switch').click();
+    await page.locator('.violation-steps').waitFor();
+    await page.locator('.try-bar .ui-switch').click();
+    await page.locator('.violation-steps').waitFor({ state: 'detached' });
+    expect(await page.getByRole('switch', { name: 'fencing' }).isChecked()).toBe(true);
+    expect(await page.getByRole('tab', { selected: true }).innerText()).toBe('Story');
+    expect(problems).toEqual([]);
   });
 });

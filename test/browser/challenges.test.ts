@@ -15,7 +15,6 @@ import { SHIPPED } from '../support/shipped-scenarios.ts';
 import { suite } from '../support/suites.ts';
 import { playStep } from '../web/lesson-player.ts';
 import { findChromium } from './chromium.ts';
-import { PLAYS } from './long-reasons.ts';
 import { eventOf, region, skipStills, workbench } from './workbench.ts';
 
 const CHALLENGES = SHIPPED.filter(([file]) => file.startsWith('scenarios/lessons/')).flatMap(([file, text]) => {
@@ -116,7 +115,7 @@ async function wait(page: Page, seconds: number): Promise<void> {
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
 
-  test.for(SAMPLE)("step $step of $id is solved with the page's controls", PLAYS, async (challenge) => {
+  test.for(SAMPLE)("step $step of $id is solved with the page's controls", async (challenge) => {
     const { id, step } = challenge;
     const page = await bench.openFast(`#s=${id}&lesson=${toStoredStep(id, step)}`, { reducedMotion: 'reduce' });
     await region(page, GUIDE_TEXT.title)

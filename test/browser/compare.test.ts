@@ -2,10 +2,8 @@
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { COMPUTES } from './long-reasons.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { chooseAction } from './ensemble.ts';
 import { atEvent, dropText, eventOf, delayRequests, saveScreenshot, region, runCommand, workbench, goToViolation } from './workbench.ts';
@@ -22,7 +20,7 @@ suite('browser', findChromium(), (chromium) => {
     return page;
   }
 
-  test('there is no headline until the decisive difference is known, and closing returns to the violation', COMPUTES, async () => {
+  test('there is no headline until the decisive difference is known, and closing returns to the violation', async () => {
     const page = await openAtViolation();
     const violation = await eventOf(page);
     const release = await delayRequests(page, '**/job-worker-*.js');
@@ -51,21 +49,19 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('if the search fails, a phone shows the first difference with the runs stacked', async () => {
-      const page = await openAtViolation({ colorScheme: 'dark', viewport: { width: 390, height: 844 } });
-      await page.route('**/job-worker-*.js', (route) => route.abort());
-      await compareButton(page).click();
-      await headline(page, FIRST).waitFor();
-      const [mine, theirs] = await Promise.all(['With the bug', 'With the fix'].map((name) => region(page, name).boundingBox()));
-      expect(theirs!.y).toBeGreaterThanOrEqual(mine!.y + mine!.height);
-      expect(await page.locator('main').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
-      await saveScreenshot(page, 'side-by-side-phone');
-      expect(await accessibilityViolations(page)).toEqual([]);
-    });
+  test('if the search fails, a phone shows the first difference with the runs stacked', { tags: ['full'] }, async () => {
+    const page = await openAtViolation({ colorScheme: 'dark', viewport: { width: 390, height: 844 } });
+    await page.route('**/job-worker-*.js', (route) => route.abort());
+    await compareButton(page).click();
+    await headline(page, FIRST).waitFor();
+    const [mine, theirs] = await Promise.all(['With the bug', 'With the fix'].map((name) => region(page, name).boundingBox()));
+    expect(theirs!.y).toBeGreaterThanOrEqual(mine!.y + mine!.height);
+    expect(await page.locator('main').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
+    await saveScreenshot(page, 'side-by-side-phone');
+    expect(await accessibilityViolations(page)).toEqual([]);
   });
 
-  test('a run opened during the search is left alone', COMPUTES, async () => {
+  test('a run opened during the search is left alone', async () => {
     const page = await openAtViolation();
     const release = await delayRequests(page, '**/job-worker-*.js');
     await compareButton(page).click();
@@ -80,57 +76,55 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('a run can be compared with another seed, and a time in the table moves the cursor', async () => {
-      const page = await openAt(700, 'failures/leader-crash');
-      await page.keyboard.press('c');
-      await page.getByRole('button', { name: 'Compare with' }).click();
-      await page.getByRole('menuitem', { name: 'Another seed' }).click();
-      await headline(page, /seed/).waitFor();
-      await page.getByRole('radio', { name: 'Events' }).click();
-      await page.getByRole('rowheader').getByRole('button').nth(3).click();
-      await expect.poll(() => eventOf(page)).toBeLessThan(700);
-      expect(problems).toEqual([]);
-    });
+  test('a run can be compared with another seed, and a time in the table moves the cursor', { tags: ['full'] }, async () => {
+    const page = await openAt(700, 'failures/leader-crash');
+    await page.keyboard.press('c');
+    await page.getByRole('button', { name: 'Compare with' }).click();
+    await page.getByRole('menuitem', { name: 'Another seed' }).click();
+    await headline(page, /seed/).waitFor();
+    await page.getByRole('radio', { name: 'Events' }).click();
+    await page.getByRole('rowheader').getByRole('button').nth(3).click();
+    await expect.poll(() => eventOf(page)).toBeLessThan(700);
+    expect(problems).toEqual([]);
+  });
 
-    test('a comparison leads with the card of each run', async () => {
-      const page = await openAt(1000, 'basics/live-ensemble', { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' });
-      await chooseAction(page, 's3', /^Isolate/);
-      await runCommand(page, '30s');
-      await region(page, 'Result').waitFor();
-      await runCommand(page, '10s');
-      await region(page, 'Result').waitFor({ state: 'detached' });
-      await page.getByRole('button', { name: 'Clear all' }).click();
-      await page.getByRole('button', { name: 'Branch clear all faults' }).click();
-      await page.getByRole('menuitem', { name: 'Compare runs' }).click();
-      await region(page, '1: main')
-        .getByRole('heading', { name: /No write was possible.*took over/ })
-        .waitFor();
-      await region(page, '2: clear all faults')
-        .getByRole('heading', { name: /No write was possible for \d(\.\d)? s/ })
-        .waitFor();
-      expect(await accessibilityViolations(page, '.compare-sides')).toEqual([]);
-    });
+  test('a comparison leads with the card of each run', { tags: ['full'] }, async () => {
+    const page = await openAt(1000, 'basics/live-ensemble', { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' });
+    await chooseAction(page, 's3', /^Isolate/);
+    await runCommand(page, '30s');
+    await region(page, 'Result').waitFor();
+    await runCommand(page, '10s');
+    await region(page, 'Result').waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: 'Clear all' }).click();
+    await page.getByRole('button', { name: 'Branch clear all faults' }).click();
+    await page.getByRole('menuitem', { name: 'Compare runs' }).click();
+    await region(page, '1: main')
+      .getByRole('heading', { name: /No write was possible.*took over/ })
+      .waitFor();
+    await region(page, '2: clear all faults')
+      .getByRole('heading', { name: /No write was possible for \d(\.\d)? s/ })
+      .waitFor();
+    expect(await accessibilityViolations(page, '.compare-sides')).toEqual([]);
+  });
 
-    test('two branches with different actions can be compared', async () => {
-      const page = await openAt(700);
-      for (const name of ['s1', 's2']) {
-        await page.getByRole('slider', { name: 'Event' }).fill('650');
-        await atEvent(page, 650);
-        await chooseAction(page, name, /^Kill/);
-        await page.getByRole('button', { name: `Branch kill ${name}` }).waitFor();
-      }
-      await page.getByRole('button', { name: 'Branch kill s2' }).click();
-      await page.getByRole('menuitem', { name: 'Compare runs' }).click();
-      await page.getByRole('button', { name: 'Compare with' }).click();
-      await page.getByRole('menuitem', { name: '2: kill s1' }).click();
-      const stopped = (title: string) => region(page, title).locator('.is-stopped .scene-name b').allTextContents();
-      await expect.poll(() => stopped('2: kill s1')).toEqual(['s1']);
-      expect(await stopped('3: kill s2')).toEqual(['s2']);
-      await page.getByText(/^The runs are identical until .*\(event 651\b/).waitFor();
-      await page.getByRole('radio', { name: 'Events' }).click();
-      await page.getByRole('row', { name: /s2 is killed.*s1 is killed/ }).waitFor();
-      expect(problems).toEqual([]);
-    });
+  test('two branches with different actions can be compared', { tags: ['full'] }, async () => {
+    const page = await openAt(700);
+    for (const name of ['s1', 's2']) {
+      await page.getByRole('slider', { name: 'Event' }).fill('650');
+      await atEvent(page, 650);
+      await chooseAction(page, name, /^Kill/);
+      await page.getByRole('button', { name: `Branch kill ${name}` }).waitFor();
+    }
+    await page.getByRole('button', { name: 'Branch kill s2' }).click();
+    await page.getByRole('menuitem', { name: 'Compare runs' }).click();
+    await page.getByRole('button', { name: 'Compare with' }).click();
+    await page.getByRole('menuitem', { name: '2: kill s1' }).click();
+    const stopped = (title: string) => region(page, title).locator('.is-stopped .scene-name b').allTextContents();
+    await expect.poll(() => stopped('2: kill s1')).toEqual(['s1']);
+    expect(await stopped('3: kill s2')).toEqual(['s2']);
+    await page.getByText(/^The runs are identical until .*\(event 651\b/).waitFor();
+    await page.getByRole('radio', { name: 'Events' }).click();
+    await page.getByRole('row', { name: /s2 is killed.*s1 is killed/ }).waitFor();
+    expect(problems).toEqual([]);
   });
 });

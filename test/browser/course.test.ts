@@ -5,11 +5,9 @@ import { expect, test } from 'vitest';
 import { lessonAddress } from '../../web/store/lesson-address.ts';
 import { GUIDE_TEXT } from '../../web/text/guide.ts';
 import { solutionOf } from '../lab/solutions.ts';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { INTERACTS } from './long-reasons.ts';
 import { dropText, region, workbench } from './workbench.ts';
 
 const PROTOCOL_LESSON = `name: Protocol
@@ -54,8 +52,10 @@ suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
   const open = (fragment: string): Promise<Page> => bench.open(fragment, { reducedMotion: 'reduce' });
 
-  inFullRun(() => {
-    test('the suggestions lead from lesson 1 through labs 0 and 1, and the place and the best code are kept', async () => {
+  test(
+    'the suggestions lead from lesson 1 through labs 0 and 1, and the place and the best code are kept',
+    { tags: ['full'] },
+    async () => {
       const page = await open('#learn');
       await link(page, 'Start lesson 1').click();
       for (const number of [1, 2, 3]) {
@@ -92,57 +92,57 @@ suite('browser', findChromium(), (chromium) => {
       await press(page, 'Other versions');
       await page.getByRole('menuitem', { name: /worse/ }).waitFor();
       expect(bench.problems).toEqual([]);
-    });
+    },
+  );
 
-    test("a syntax error is marked before grading, and the report's place leads to its line", async () => {
-      const page = await open('#labs=sync');
-      await write(page, '// one\nconst x = ;\n// three');
-      await page.locator('.cm-mistake', { hasText: 'syntax error' }).waitFor();
-      await press(page, 'Grade');
-      await press(page, /^sync\.ts:2:/);
-      await page.keyboard.insertText('1');
-      await page.locator('.cm-activeLine', { hasText: 'const x = 1;' }).waitFor();
-      await page.locator('.cm-mistake').waitFor({ state: 'detached' });
+  test("a syntax error is marked before grading, and the report's place leads to its line", { tags: ['full'] }, async () => {
+    const page = await open('#labs=sync');
+    await write(page, '// one\nconst x = ;\n// three');
+    await page.locator('.cm-mistake', { hasText: 'syntax error' }).waitFor();
+    await press(page, 'Grade');
+    await press(page, /^sync\.ts:2:/);
+    await page.keyboard.insertText('1');
+    await page.locator('.cm-activeLine', { hasText: 'const x = 1;' }).waitFor();
+    await page.locator('.cm-mistake').waitFor({ state: 'detached' });
 
-      await link(page, 'All labs').click();
-      await page.getByRole('link', { name: 'Partitions and stale reads' }).click();
-      await write(page, 'a: [');
-      await page.locator('.cm-mistake').waitFor();
-      expect(bench.problems).toEqual([]);
-    });
-
-    test("lab 0's scenarios can be read, and both its runs and the home page lead back to it", async () => {
-      const page = await open('#labs=happen');
-      await press(page, 'Scenarios');
-      await page.getByRole('menuitem', { name: /^public-4/ }).click();
-      await page
-        .getByRole('textbox', { name: /^public-4/ })
-        .getByText('Your lines begin here')
-        .waitFor();
-
-      await press(page, /^Run$/);
-      await page.getByRole('menuitem', { name: 'Two leaders at once' }).click();
-      await link(page, 'Back to the lab').click();
-      await region(page, 'Handout').waitFor();
-
-      await page.goto(page.url().replace(/#.*/, ''));
-      await link(page, 'Continue the course').click();
-      await link(page, 'Continue lab 0').waitFor();
-      expect(bench.problems).toEqual([]);
-    });
-
-    test("lab 5's other files can be read, but not edited", async () => {
-      const page = await open('#labs=repair');
-      await press(page, 'shop.ts');
-      await page.getByRole('textbox', { name: 'shop.ts' }).getByText("'./session.ts'").waitFor();
-      await press(page, 'session.ts');
-      expect(await page.getByRole('textbox', { name: 'session.ts' }).getAttribute('aria-readonly')).toBe('true');
-      expect(await accessibilityViolations(page)).toEqual([]);
-      expect(bench.problems).toEqual([]);
-    });
+    await link(page, 'All labs').click();
+    await page.getByRole('link', { name: 'Partitions and stale reads' }).click();
+    await write(page, 'a: [');
+    await page.locator('.cm-mistake').waitFor();
+    expect(bench.problems).toEqual([]);
   });
 
-  test("a failed reconfiguration's notice appears only with its run, until one succeeds", INTERACTS, async () => {
+  test("lab 0's scenarios can be read, and both its runs and the home page lead back to it", { tags: ['full'] }, async () => {
+    const page = await open('#labs=happen');
+    await press(page, 'Scenarios');
+    await page.getByRole('menuitem', { name: /^public-4/ }).click();
+    await page
+      .getByRole('textbox', { name: /^public-4/ })
+      .getByText('Your lines begin here')
+      .waitFor();
+
+    await press(page, /^Run$/);
+    await page.getByRole('menuitem', { name: 'Two leaders at once' }).click();
+    await link(page, 'Back to the lab').click();
+    await region(page, 'Handout').waitFor();
+
+    await page.goto(page.url().replace(/#.*/, ''));
+    await link(page, 'Continue the course').click();
+    await link(page, 'Continue lab 0').waitFor();
+    expect(bench.problems).toEqual([]);
+  });
+
+  test("lab 5's other files can be read, but not edited", { tags: ['full'] }, async () => {
+    const page = await open('#labs=repair');
+    await press(page, 'shop.ts');
+    await page.getByRole('textbox', { name: 'shop.ts' }).getByText("'./session.ts'").waitFor();
+    await press(page, 'session.ts');
+    expect(await page.getByRole('textbox', { name: 'session.ts' }).getAttribute('aria-readonly')).toBe('true');
+    expect(await accessibilityViolations(page)).toEqual([]);
+    expect(bench.problems).toEqual([]);
+  });
+
+  test("a failed reconfiguration's notice appears only with its run, until one succeeds", async () => {
     const page = await open(lessonAddress('lessons/a-cafe-in-every-city', 7));
     const notice = region(page, 'Notices').getByText('numeric IDs');
     const enter = async (command: string): Promise<void> => {
@@ -164,7 +164,7 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => page.locator('.notice').count()).toBe(0);
   });
 
-  test('"This attempt is over" goes away with the attempt', INTERACTS, async () => {
+  test('"This attempt is over" goes away with the attempt', async () => {
     const page = await open(lessonAddress('lessons/on-two-disks', 9));
     const choose = async (server: string, item: RegExp): Promise<void> => {
       await page.locator(`.lesson-stage [data-name="${server}"]`).getByRole('button').press('Enter');
@@ -181,17 +181,15 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => page.locator('.notice').count()).toBe(0);
   });
 
-  inFullRun(() => {
-    test("Protocol shows a follower saving the leader's history under Synchronization", async () => {
-      const page = await open(lessonAddress('lessons/on-two-disks', 1));
-      await dropText(page, PROTOCOL_LESSON);
-      await page.getByRole('button', { name: 'The history' }).waitFor();
-      // The pane's rules would answer the question.
-      expect(await page.locator('.lesson-panes').count()).toBe(0);
-      await press(page, 'The history');
-      await page.getByText(GUIDE_TEXT.right).waitFor();
-      const phases = page.locator('.protocol-rules > div', { has: page.locator('[aria-current=true]', { hasText: 'accept' }) });
-      await expect.poll(() => phases.locator('dt').allTextContents()).toEqual(['Synchronization']);
-    });
+  test("Protocol shows a follower saving the leader's history under Synchronization", { tags: ['full'] }, async () => {
+    const page = await open(lessonAddress('lessons/on-two-disks', 1));
+    await dropText(page, PROTOCOL_LESSON);
+    await page.getByRole('button', { name: 'The history' }).waitFor();
+    // The pane's rules would answer the question.
+    expect(await page.locator('.lesson-panes').count()).toBe(0);
+    await press(page, 'The history');
+    await page.getByText(GUIDE_TEXT.right).waitFor();
+    const phases = page.locator('.protocol-rules > div', { has: page.locator('[aria-current=true]', { hasText: 'accept' }) });
+    await expect.poll(() => phases.locator('dt').allTextContents()).toEqual(['Synchronization']);
   });
 });

@@ -2,11 +2,9 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { EDITS, INTERACTS } from './long-reasons.ts';
 import { dropText, eventOf, runCommand, server, titled, workbench, currentSentence } from './workbench.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' } as const;
@@ -30,74 +28,72 @@ async function pressUntil(page: Page, text: string): Promise<void> {
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt, problems } = workbench(chromium);
 
-  inFullRun(() => {
-    test('on a laptop, the picture has the room, also with five servers, and a fault turns nothing red', async () => {
-      const page = await open('#s=basics/one-write', LAPTOP);
-      await button(page, '3 servers').click();
-      await page.getByRole('radio', { name: '5', exact: true }).click();
-      await server(page, 's5').waitFor();
-      await page.keyboard.press('Escape');
-      await page.locator('.story-hint').waitFor();
-      expect((await page.locator('.live-scene').boundingBox())?.height).toBeGreaterThan(420);
-      expect(await page.locator('.lanes').count()).toBe(0);
-      expect(await accessibilityViolations(page)).toEqual([]);
-      await server(page, 's2').click();
-      await page.getByRole('menuitem', { name: /^Kill/ }).click();
-      await currentSentence(page).getByText('You killed s2').waitFor();
-      await pressUntil(page, 'confirms alice’s');
-      await runCommand(page, '90s');
-      await currentSentence(page).getByText('Nothing new for').waitFor();
-      await button(page, 'No violations').waitFor();
-      expect(await page.getByText(/until:|line failed/).count()).toBe(0);
-      expect(problems).toEqual([]);
-    });
-
-    test('a phone’s first screen offers Story and the demonstrations, and no card covers their picture', async () => {
-      const page = await open('#s=basics/live-ensemble', PHONE);
-      await page.getByRole('tab', { name: 'Story' }).waitFor();
-      await button(page, /^Follow a demonstration/).tap();
-      await page.getByRole('menuitem', { name: 'An election' }).tap();
-      await titled(page, /best log/).waitFor();
-      await pressUntil(page, 's3 switches its vote to s1');
-      expect(await page.getByRole('tab').allTextContents()).toEqual(['Ensemble', 'Story', 'Logs', 'Znodes']);
-      expect(await page.locator('.lanes').count()).toBe(0);
-      await runCommand(page, '12s');
-      await page.locator('.result-row').waitFor();
-      expect(await page.locator('.result-card').count()).toBe(0);
-      expect(problems).toEqual([]);
-    });
-
-    test('Logs shows a repair in columns that stay still, and Story says each step once', async () => {
-      const page = await open('#s=basics/live-ensemble', LAPTOP);
-      await button(page, 'Log repair').click();
-      await page.getByRole('menuitem', { name: /SNAP/ }).click();
-      await titled(page, /SNAP/).waitFor();
-      const edges = (): Promise<number[]> =>
-        page.locator('.log-zxid').evaluateAll((all) => all.map((each) => each.getBoundingClientRect().x));
-
-      await pressUntil(page, 'sends a full snapshot');
-      await page.getByText('the same up to here').waitFor();
-      expect(await page.locator('.log-record[data-repair]').allTextContents()).toEqual(['blue', 'missing', 'missing']);
-      expect(await page.locator('.story-row, .timeline-caption').getByText('sends a full snapshot').count()).toBe(1);
-      expect(await accessibilityViolations(page)).toEqual([]);
-      const before = await edges();
-
-      await pressUntil(page, 'may serve clients');
-      await page.getByText('Tree replaced, 1 discarded').waitFor();
-      expect(await edges()).toEqual(before);
-      expect(problems).toEqual([]);
-    });
-
-    test('a scenario opens at its subject, unless an older link meant its start', async () => {
-      const page = await open('#s=failures/long-absence', LAPTOP);
-      await page.locator('.story-summary', { hasText: 'set /a 8' }).waitFor();
-      const older = await open('#v=1-0.8.0&s=sync/sync-04-the-difference', LAPTOP);
-      await titled(older, /SYNC-04/).waitFor();
-      expect(await eventOf(older)).toBe(0);
-    });
+  test('on a laptop, the picture has the room, also with five servers, and a fault turns nothing red', { tags: ['full'] }, async () => {
+    const page = await open('#s=basics/one-write', LAPTOP);
+    await button(page, '3 servers').click();
+    await page.getByRole('radio', { name: '5', exact: true }).click();
+    await server(page, 's5').waitFor();
+    await page.keyboard.press('Escape');
+    await page.locator('.story-hint').waitFor();
+    expect((await page.locator('.live-scene').boundingBox())?.height).toBeGreaterThan(420);
+    expect(await page.locator('.lanes').count()).toBe(0);
+    expect(await accessibilityViolations(page)).toEqual([]);
+    await server(page, 's2').click();
+    await page.getByRole('menuitem', { name: /^Kill/ }).click();
+    await currentSentence(page).getByText('You killed s2').waitFor();
+    await pressUntil(page, 'confirms alice’s');
+    await runCommand(page, '90s');
+    await currentSentence(page).getByText('Nothing new for').waitFor();
+    await button(page, 'No violations').waitFor();
+    expect(await page.getByText(/until:|line failed/).count()).toBe(0);
+    expect(problems).toEqual([]);
   });
 
-  test('two clicks lose a packet, and N takes a step whatever has the focus', INTERACTS, async () => {
+  test('a phone’s first screen offers Story and the demonstrations, and no card covers their picture', { tags: ['full'] }, async () => {
+    const page = await open('#s=basics/live-ensemble', PHONE);
+    await page.getByRole('tab', { name: 'Story' }).waitFor();
+    await button(page, /^Follow a demonstration/).tap();
+    await page.getByRole('menuitem', { name: 'An election' }).tap();
+    await titled(page, /best log/).waitFor();
+    await pressUntil(page, 's3 switches its vote to s1');
+    expect(await page.getByRole('tab').allTextContents()).toEqual(['Ensemble', 'Story', 'Logs', 'Znodes']);
+    expect(await page.locator('.lanes').count()).toBe(0);
+    await runCommand(page, '12s');
+    await page.locator('.result-row').waitFor();
+    expect(await page.locator('.result-card').count()).toBe(0);
+    expect(problems).toEqual([]);
+  });
+
+  test('Logs shows a repair in columns that stay still, and Story says each step once', { tags: ['full'] }, async () => {
+    const page = await open('#s=basics/live-ensemble', LAPTOP);
+    await button(page, 'Log repair').click();
+    await page.getByRole('menuitem', { name: /SNAP/ }).click();
+    await titled(page, /SNAP/).waitFor();
+    const edges = (): Promise<number[]> =>
+      page.locator('.log-zxid').evaluateAll((all) => all.map((each) => each.getBoundingClientRect().x));
+
+    await pressUntil(page, 'sends a full snapshot');
+    await page.getByText('the same up to here').waitFor();
+    expect(await page.locator('.log-record[data-repair]').allTextContents()).toEqual(['blue', 'missing', 'missing']);
+    expect(await page.locator('.story-row, .timeline-caption').getByText('sends a full snapshot').count()).toBe(1);
+    expect(await accessibilityViolations(page)).toEqual([]);
+    const before = await edges();
+
+    await pressUntil(page, 'may serve clients');
+    await page.getByText('Tree replaced, 1 discarded').waitFor();
+    expect(await edges()).toEqual(before);
+    expect(problems).toEqual([]);
+  });
+
+  test('a scenario opens at its subject, unless an older link meant its start', { tags: ['full'] }, async () => {
+    const page = await open('#s=failures/long-absence', LAPTOP);
+    await page.locator('.story-summary', { hasText: 'set /a 8' }).waitFor();
+    const older = await open('#v=1-0.8.0&s=sync/sync-04-the-difference', LAPTOP);
+    await titled(older, /SYNC-04/).waitFor();
+    expect(await eventOf(older)).toBe(0);
+  });
+
+  test('two clicks lose a packet, and N takes a step whatever has the focus', async () => {
     const page = await open('#s=basics/stale-read', LAPTOP);
     await page.locator('.story-hint').waitFor();
     const message = page.locator('.scene-message').first();
@@ -120,22 +116,20 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('a card keeps three buttons and a menu, and says when rows are out of view', async () => {
-      const page = await openAt(900, 'basics/live-ensemble', { ...LAPTOP, viewport: { width: 1366, height: 520 } });
-      await button(page, 'Isolate the leader').click();
-      await currentSentence(page).getByText('You isolated').waitFor();
-      await runCommand(page, '25s');
-      // In a narrower window, Story shares its column with the znodes.
-      await page.setViewportSize({ width: 1100, height: 520 });
-      await page.getByText('More below').waitFor();
-      expect(await page.locator('.result-actions button').allTextContents()).toEqual(['Why?', 'Replay slowly', 'Try another tickTime', '']);
-      await page.locator('.result-body').evaluate((body) => body.scrollTo(0, body.scrollHeight));
-      await page.getByText('More below').waitFor({ state: 'detached' });
-    });
+  test('a card keeps three buttons and a menu, and says when rows are out of view', { tags: ['full'] }, async () => {
+    const page = await openAt(900, 'basics/live-ensemble', { ...LAPTOP, viewport: { width: 1366, height: 520 } });
+    await button(page, 'Isolate the leader').click();
+    await currentSentence(page).getByText('You isolated').waitFor();
+    await runCommand(page, '25s');
+    // In a narrower window, Story shares its column with the znodes.
+    await page.setViewportSize({ width: 1100, height: 520 });
+    await page.getByText('More below').waitFor();
+    expect(await page.locator('.result-actions button').allTextContents()).toEqual(['Why?', 'Replay slowly', 'Try another tickTime', '']);
+    await page.locator('.result-body').evaluate((body) => body.scrollTo(0, body.scrollHeight));
+    await page.getByText('More below').waitFor({ state: 'detached' });
   });
 
-  test('the editor has help for a verb, but none over its line’s result', EDITS, async () => {
+  test('the editor has help for a verb, but none over its line’s result', async () => {
     const page = await openAt(100, 'basics/first-steps', LAPTOP);
     // The waits leave room for the help above the line.
     await dropText(page, `name: Unmet\nscript:\n${'  - wait: 100ms\n'.repeat(8)}  - check: s1 is LEADING\n`);

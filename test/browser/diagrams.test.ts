@@ -3,10 +3,8 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { INTERACTS } from './long-reasons.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { dropText, eventOf, runCommand, saveScreenshot, openPanel, titled, showLanes, workbench } from './workbench.ts';
 
@@ -27,7 +25,7 @@ suite('browser', findChromium(), (chromium) => {
     page.waitForFunction((before) => Number(document.querySelector('.page')?.getAttribute('data-event')) !== before, from);
   const described = (page: Page, words: RegExp): Promise<void> => page.locator('p.messages-line').getByText(words).waitFor();
 
-  test('the sequence chart steps through a write by key, click, or button', INTERACTS, async () => {
+  test('the sequence chart steps through a write by key, click, or button', async () => {
     const page = await openAt(460, 'failures/leader-crash');
     const chart = page.locator('.sequence');
     const isAt = (name: RegExp): Promise<void> => chart.getByRole('treeitem', { name, selected: true }).waitFor();
@@ -48,8 +46,10 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('the card opens a takeover in Story, which fits a laptop beside Logs and Znodes, and Share saves it whole', async () => {
+  test(
+    'the card opens a takeover in Story, which fits a laptop beside Logs and Znodes, and Share saves it whole',
+    { tags: ['full'] },
+    async () => {
       const page = await openAt(800, 'basics/live-ensemble', { viewport: { width: 1366, height: 650 } });
       await runCommand(page, 'kill: leader', /kill: leader/);
       await runCommand(page, '12s', /12/);
@@ -80,27 +80,27 @@ suite('browser', findChromium(), (chromium) => {
       );
       expect(saved).toMatch(/from s3\uFFFD.*in case a better vote comes.*UPTODATE/);
       expect(problems).toEqual([]);
-    });
+    },
+  );
 
-    test("a write's arrows are labeled at the default height, and a long delay is on its row", async () => {
-      const page = await openAt(5);
-      await dropText(page, SLOW_LINKS);
-      await page.getByRole('button', { name: 'Pause', exact: true }).click();
-      await titled(page, 'Slow links').waitFor();
-      await expect
-        .poll(async () => Number(await page.getByRole('slider', { name: 'Event', exact: true }).getAttribute('max')))
-        .toBeGreaterThan(300);
-      await page.getByRole('slider', { name: 'Event', exact: true }).press('End');
-      await openPanel(page, 'Inspect');
-      await page
-        .locator('.inspector')
-        .getByRole('treeitem', { name: /^PROPOSAL .* 3 s$/ })
-        .waitFor();
-      expect(await page.locator('.sequence-words b').allTextContents()).toEqual(expect.arrayContaining(['PROPOSAL', 'ACK', 'COMMIT']));
-    });
+  test("a write's arrows are labeled at the default height, and a long delay is on its row", { tags: ['full'] }, async () => {
+    const page = await openAt(5);
+    await dropText(page, SLOW_LINKS);
+    await page.getByRole('button', { name: 'Pause', exact: true }).click();
+    await titled(page, 'Slow links').waitFor();
+    await expect
+      .poll(async () => Number(await page.getByRole('slider', { name: 'Event', exact: true }).getAttribute('max')))
+      .toBeGreaterThan(300);
+    await page.getByRole('slider', { name: 'Event', exact: true }).press('End');
+    await openPanel(page, 'Inspect');
+    await page
+      .locator('.inspector')
+      .getByRole('treeitem', { name: /^PROPOSAL .* 3 s$/ })
+      .waitFor();
+    expect(await page.locator('.sequence-words b').allTextContents()).toEqual(expect.arrayContaining(['PROPOSAL', 'ACK', 'COMMIT']));
   });
 
-  test('the space-time diagram supports hovering, clicking, and keyboard navigation along lines and messages', INTERACTS, async () => {
+  test('the space-time diagram supports hovering, clicking, and keyboard navigation along lines and messages', async () => {
     const page = await openAt(460, 'failures/leader-crash');
     await showLanes(page);
     await openPanel(page, 'Whole run');
@@ -120,30 +120,28 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test("W shows an event's causes, and the View menu hides a line", async () => {
-      const page = await openAt(460, 'failures/leader-crash');
-      await page.keyboard.press('w');
-      await page.getByRole('button', { name: 'View' }).click();
-      await page.getByRole('menuitem', { name: 'Show causes and effects' }).locator('.ui-check svg').waitFor();
-      await page.getByRole('menuitem', { name: 'Servers and clients' }).click();
-      await page.getByRole('menuitem', { name: 'alice' }).click();
-      await expect.poll(() => page.locator('.line-names li').allTextContents()).toEqual(['s1', 's2', 's3']);
-      expect(problems).toEqual([]);
-    });
+  test("W shows an event's causes, and the View menu hides a line", { tags: ['full'] }, async () => {
+    const page = await openAt(460, 'failures/leader-crash');
+    await page.keyboard.press('w');
+    await page.getByRole('button', { name: 'View' }).click();
+    await page.getByRole('menuitem', { name: 'Show causes and effects' }).locator('.ui-check svg').waitFor();
+    await page.getByRole('menuitem', { name: 'Servers and clients' }).click();
+    await page.getByRole('menuitem', { name: 'alice' }).click();
+    await expect.poll(() => page.locator('.line-names li').allTextContents()).toEqual(['s1', 's2', 's3']);
+    expect(problems).toEqual([]);
+  });
 
-    test('Whole run and Metrics fit the pane, highlight the selection, and are accessible', async () => {
-      const page = await openAt(900, 'failures/leader-crash', { viewport: { width: 1440, height: 900 } });
-      await showLanes(page);
-      await openPanel(page, 'Whole run');
-      await page.locator('.line-names').getByRole('button', { name: 'alice' }).click();
-      expect(await accessibilityViolations(page, '[data-pane=whole-run]')).toEqual([]);
-      await openPanel(page, 'Metrics');
-      await page.getByRole('radio', { name: 'Servers' }).click();
-      await page.locator('.metrics-lanes li[aria-current=true]', { hasText: 'alice' }).waitFor();
-      expect(await page.locator('.metrics').evaluate((room) => room.scrollHeight - room.clientHeight)).toBe(0);
-      expect(await accessibilityViolations(page, '[data-pane=metrics]')).toEqual([]);
-      await saveScreenshot(page, 'diagrams-metrics');
-    });
+  test('Whole run and Metrics fit the pane, highlight the selection, and are accessible', { tags: ['full'] }, async () => {
+    const page = await openAt(900, 'failures/leader-crash', { viewport: { width: 1440, height: 900 } });
+    await showLanes(page);
+    await openPanel(page, 'Whole run');
+    await page.locator('.line-names').getByRole('button', { name: 'alice' }).click();
+    expect(await accessibilityViolations(page, '[data-pane=whole-run]')).toEqual([]);
+    await openPanel(page, 'Metrics');
+    await page.getByRole('radio', { name: 'Servers' }).click();
+    await page.locator('.metrics-lanes li[aria-current=true]', { hasText: 'alice' }).waitFor();
+    expect(await page.locator('.metrics').evaluate((room) => room.scrollHeight - room.clientHeight)).toBe(0);
+    expect(await accessibilityViolations(page, '[data-pane=metrics]')).toEqual([]);
+    await saveScreenshot(page, 'diagrams-metrics');
   });
 });

@@ -5,22 +5,19 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { longBecause } from '../support/long-test.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
 import { measureFirstFrame } from './first-frame.ts';
-import { RELOADS } from './long-reasons.ts';
 import { delayRequests, workbench, WORKER_SCRIPT } from './workbench.ts';
 
 const SCRIPT_MAX = 324_000;
-const BUILDS = longBecause("it's the first test in CI to need the page, so it builds it");
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
   const headline = (page: Page, name: string | RegExp) => page.getByRole('heading', { level: 1, name });
   const press = (page: Page, name: string | RegExp): Promise<void> => page.getByRole('button', { name }).first().click();
 
-  test('the home page shows servers before the simulator loads, keeps early actions, and loads little script', BUILDS, async () => {
+  test('the home page shows servers before the simulator loads, keeps early actions, and loads little script', async () => {
     const context = await bench.browser.newContext({ viewport: { width: 1440, height: 900 } });
     const page = await context.newPage();
     const release = await delayRequests(page, WORKER_SCRIPT);
@@ -67,7 +64,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(scripts.filter((path) => readFileSync(join(bench.outDir, path), 'utf8').includes('data:image/png;base64,iVBOR'))).toEqual([]);
   });
 
-  test('a picture has its room before it arrives, and says so if it never does', RELOADS, async () => {
+  test('a picture has its room before it arrives, and says so if it never does', async () => {
     const page = await bench.browser.newPage();
     const release = await delayRequests(page, /\/pictures\//);
     await page.goto(`${bench.address}#docs=tutorial`, { waitUntil: 'commit' });

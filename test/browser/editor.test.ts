@@ -6,11 +6,9 @@ import { expect, test } from 'vitest';
 import { VERBS_BY_NAME } from '../../src/actions/catalog.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { frameAt } from '../../web/worker/frame.ts';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { NOTHING } from '../web/moment.ts';
 import { findChromium } from './chromium.ts';
-import { EDITS, SCANS } from './long-reasons.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { atEvent, cursorOf, dropText, saveScreenshot, node, workbench, showConsole } from './workbench.ts';
 import { EDITOR_TEXT } from '../../web/text/editor.ts';
@@ -50,7 +48,7 @@ suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
   const { openAt, problems } = bench;
 
-  test('a drag ends when a shorter scenario replaces the text', EDITS, async () => {
+  test('a drag ends when a shorter scenario replaces the text', async () => {
     const page = await openAt(700);
     await openScript(page);
     const { x, y } = (await editor(page).locator('.cm-line').nth(4).boundingBox())!;
@@ -64,7 +62,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test('help closes when a shorter scenario replaces the text', EDITS, async () => {
+  test('help closes when a shorter scenario replaces the text', async () => {
     const page = await openAt(700);
     await openScript(page);
     // The editor places the help at the next frame. Without frames, it does so at the next click.
@@ -77,7 +75,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test('an error appears below its line with an example, which fixes it', SCANS, async () => {
+  test('an error appears below its line with an example, which fixes it', async () => {
     const page = await openAt(100);
     await openScript(page);
     await rewrite(page, 'name: mine\nensemble: 5\n');
@@ -95,19 +93,17 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('a dropped file with an error opens in the editor without a notice', async () => {
-      const page = await openAt(100);
-      await dropText(page, 'name: mine\nscript:\n  - kil: s1\n');
-      await page.getByRole('alert').getByText('Did you mean kill?').waitFor();
-      expect(await page.locator('.notice').count()).toBe(0);
-      await page.keyboard.press('Control+.');
-      await expect.poll(() => shown(page)).toContain('- kill: s1');
-      await atEvent(page, 100);
-    });
+  test('a dropped file with an error opens in the editor without a notice', { tags: ['full'] }, async () => {
+    const page = await openAt(100);
+    await dropText(page, 'name: mine\nscript:\n  - kil: s1\n');
+    await page.getByRole('alert').getByText('Did you mean kill?').waitFor();
+    expect(await page.locator('.notice').count()).toBe(0);
+    await page.keyboard.press('Control+.');
+    await expect.poll(() => shown(page)).toContain('- kill: s1');
+    await atEvent(page, 100);
   });
 
-  test('a template starts a new scenario, and a failing line says why', EDITS, async () => {
+  test('a template starts a new scenario, and a failing line says why', async () => {
     const page = await openAt(100);
     await openScript(page);
     await page.getByRole('button', { name: EDITOR_TEXT.create, exact: true }).click();
@@ -119,21 +115,19 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.locator('.cm-step[data-result^="✓ "]').count()).toBe(2);
   });
 
-  inFullRun(() => {
-    test('completion continues a condition word by word', async () => {
-      const page = await openAt(100);
-      await openScript(page);
-      await rewrite(page, 'clients: [alice]\nscript:\n  - alice: create /k\n  - until: /k');
-      await page.keyboard.type(' ');
-      await page.getByRole('option', { name: 'missing' }).waitFor();
-      await saveScreenshot(page, 'script-condition');
-      await page.keyboard.type('exists on ');
-      await page.getByRole('option', { name: 'followers' }).waitFor();
-      expect(problems).toEqual([]);
-    });
+  test('completion continues a condition word by word', { tags: ['full'] }, async () => {
+    const page = await openAt(100);
+    await openScript(page);
+    await rewrite(page, 'clients: [alice]\nscript:\n  - alice: create /k\n  - until: /k');
+    await page.keyboard.type(' ');
+    await page.getByRole('option', { name: 'missing' }).waitFor();
+    await saveScreenshot(page, 'script-condition');
+    await page.keyboard.type('exists on ');
+    await page.getByRole('option', { name: 'followers' }).waitFor();
+    expect(problems).toEqual([]);
   });
 
-  test('completion catches up with what was typed while the worker was busy', EDITS, async () => {
+  test('completion catches up with what was typed while the worker was busy', async () => {
     const page = await openAt(100);
     await openScript(page);
     await page.evaluate(() => {
@@ -156,7 +150,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test('completion shows its whole help inside the editor, and Tab inserts the example', EDITS, async () => {
+  test('completion shows its whole help inside the editor, and Tab inserts the example', async () => {
     const page = await openAt(100);
     await openScript(page);
     await rewrite(page, 'name: mine\nscript:\n  - kill: leader\n');
@@ -173,7 +167,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.cm-help', { hasText: VERBS_BY_NAME.kill.description }).waitFor();
   });
 
-  test('each click adds a script line, and the saved file reproduces the run elsewhere', EDITS, async () => {
+  test('each click adds a script line, and the saved file reproduces the run elsewhere', async () => {
     const page = await openAt(650);
     await openScript(page);
     await createZoo(page);
@@ -188,7 +182,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test('undo restores an unrun draft after another scenario is opened', EDITS, async () => {
+  test('undo restores an unrun draft after another scenario is opened', async () => {
     const page = await openAt(100);
     await openScript(page);
     await rewrite(page, 'name: precious\n');
@@ -200,66 +194,64 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('name: Leader crash').waitFor();
   });
 
-  inFullRun(() => {
-    test('a local file can be opened', async () => {
-      const page = await openAt(100);
-      await openScript(page);
-      const [chooser] = await Promise.all([
-        page.waitForEvent('filechooser'),
-        page.getByRole('button', { name: 'Open', exact: true }).click(),
-      ]);
-      await chooser.setFiles({ name: 'own.yaml', mimeType: 'text/yaml', buffer: Buffer.from('name: My own\nensemble: { servers: 4 }\n') });
-      await node(page, /^s4\b/).first().waitFor();
-      await page.getByText('name: My own').waitFor();
-    });
+  test('a local file can be opened', { tags: ['full'] }, async () => {
+    const page = await openAt(100);
+    await openScript(page);
+    const [chooser] = await Promise.all([
+      page.waitForEvent('filechooser'),
+      page.getByRole('button', { name: 'Open', exact: true }).click(),
+    ]);
+    await chooser.setFiles({ name: 'own.yaml', mimeType: 'text/yaml', buffer: Buffer.from('name: My own\nensemble: { servers: 4 }\n') });
+    await node(page, /^s4\b/).first().waitFor();
+    await page.getByText('name: My own').waitFor();
+  });
 
-    test('switching a line off reruns without it, and undo restores the original run and event', async () => {
-      const page = await openAt(780, 'failures/leader-crash');
-      const hash = await hashOf(page);
-      await openScript(page);
-      await page.getByRole('checkbox', { name: 'kill: leader' }).click();
-      await page.getByText(/The runs diverge between events \d+ and \d+/).waitFor();
-      expect(await hashOf(page)).not.toBe(hash);
-      expect(await shown(page)).toContain('off: true');
-      await saveScreenshot(page, 'script-step-off');
-      await page.keyboard.press('Control+z');
-      await page.locator(`.page[data-hash="${hash}"]`).waitFor();
-      await page.getByRole('checkbox', { name: 'kill: leader', checked: true }).waitFor();
-      await editor(page).locator('.cm-line', { hasText: 'kill: leader' }).click();
-      await page.keyboard.press('Alt+Enter');
-      await page.getByRole('checkbox', { name: 'kill: leader', checked: false }).waitFor();
-      expect(problems).toEqual([]);
-    });
+  test('switching a line off reruns without it, and undo restores the original run and event', { tags: ['full'] }, async () => {
+    const page = await openAt(780, 'failures/leader-crash');
+    const hash = await hashOf(page);
+    await openScript(page);
+    await page.getByRole('checkbox', { name: 'kill: leader' }).click();
+    await page.getByText(/The runs diverge between events \d+ and \d+/).waitFor();
+    expect(await hashOf(page)).not.toBe(hash);
+    expect(await shown(page)).toContain('off: true');
+    await saveScreenshot(page, 'script-step-off');
+    await page.keyboard.press('Control+z');
+    await page.locator(`.page[data-hash="${hash}"]`).waitFor();
+    await page.getByRole('checkbox', { name: 'kill: leader', checked: true }).waitFor();
+    await editor(page).locator('.cm-line', { hasText: 'kill: leader' }).click();
+    await page.keyboard.press('Alt+Enter');
+    await page.getByRole('checkbox', { name: 'kill: leader', checked: false }).waitFor();
+    expect(problems).toEqual([]);
+  });
 
-    test('a click can be undone like any other edit', async () => {
-      const page = await openAt(650);
-      const hash = await hashOf(page);
-      await openScript(page);
-      await createZoo(page);
-      await editor(page).press('Control+z');
-      await page.getByText(/^Ran with 2 lines removed/).waitFor();
-      expect(await shown(page)).not.toContain('clicks:');
-      await page.getByRole('slider', { name: 'Event' }).fill('650');
-      await page.locator(`.page[data-hash="${hash}"]`).waitFor();
-    });
+  test('a click can be undone like any other edit', { tags: ['full'] }, async () => {
+    const page = await openAt(650);
+    const hash = await hashOf(page);
+    await openScript(page);
+    await createZoo(page);
+    await editor(page).press('Control+z');
+    await page.getByText(/^Ran with 2 lines removed/).waitFor();
+    expect(await shown(page)).not.toContain('clicks:');
+    await page.getByRole('slider', { name: 'Event' }).fill('650');
+    await page.locator(`.page[data-hash="${hash}"]`).waitFor();
+  });
 
-    test('Tab indents, and Escape before it leaves the editor', async () => {
-      const page = await openAt(100);
-      await openScript(page);
-      await rewrite(page, 'name: mine\n');
-      await page.keyboard.press('Control+End');
-      await page.keyboard.press('Tab');
-      expect(await shown(page)).toMatch(/\n {2}\n?$/);
-      await page.keyboard.press('Escape');
-      await page.keyboard.press('Tab');
-      expect(await page.evaluate(() => document.activeElement?.closest('.editor'))).toBeNull();
-    });
+  test('Tab indents, and Escape before it leaves the editor', { tags: ['full'] }, async () => {
+    const page = await openAt(100);
+    await openScript(page);
+    await rewrite(page, 'name: mine\n');
+    await page.keyboard.press('Control+End');
+    await page.keyboard.press('Tab');
+    expect(await shown(page)).toMatch(/\n {2}\n?$/);
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('Tab');
+    expect(await page.evaluate(() => document.activeElement?.closest('.editor'))).toBeNull();
+  });
 
-    test('axe finds no accessibility violations in the editor on a phone in dark mode', async () => {
-      const page = await openAt(100, 'basics/first-steps', { colorScheme: 'dark', viewport: { width: 390, height: 844 } });
-      await dropText(page, 'name: mine\nensemble: three\n');
-      await page.getByRole('button', { name: EDITOR_TEXT.useExample }).waitFor();
-      expect(await accessibilityViolations(page, '[data-pane=editor]')).toEqual([]);
-    });
+  test('axe finds no accessibility violations in the editor on a phone in dark mode', { tags: ['full'] }, async () => {
+    const page = await openAt(100, 'basics/first-steps', { colorScheme: 'dark', viewport: { width: 390, height: 844 } });
+    await dropText(page, 'name: mine\nensemble: three\n');
+    await page.getByRole('button', { name: EDITOR_TEXT.useExample }).waitFor();
+    expect(await accessibilityViolations(page, '[data-pane=editor]')).toEqual([]);
   });
 });

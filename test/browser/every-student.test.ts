@@ -4,11 +4,9 @@ import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { addressOf, type SitePage } from '../../web/store/route.ts';
 import { GUIDE_TEXT } from '../../web/text/guide.ts';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { recordAnnouncements } from './announcements.ts';
 import { findChromium } from './chromium.ts';
-import { INTERACTS } from './long-reasons.ts';
 import { startTranslator, translatedTexts } from './translator.ts';
 import { atEvent, eventOf, openPanel, server, showElection, showEvents, showLanes, skipStills, workbench } from './workbench.ts';
 
@@ -47,73 +45,67 @@ async function stepForward(page: Page, steps: number): Promise<void> {
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt, problems } = workbench(chromium);
 
-  inFullRun(() => {
-    test('every page can be translated, fits 320 pixels, and starts at its heading', async () => {
-      const page = await open('#', QUADRUPLED);
-      await startTranslator(page);
-      await button(page, 'Kill the leader').press('Enter');
-      await page.locator('.robot[data-name=s2] .robot-caption', { hasText: 'leader' }).waitFor();
-      await page.locator('.front-go:focus').waitFor();
+  test('every page can be translated, fits 320 pixels, and starts at its heading', { tags: ['full'] }, async () => {
+    const page = await open('#', QUADRUPLED);
+    await startTranslator(page);
+    await button(page, 'Kill the leader').press('Enter');
+    await page.locator('.robot[data-name=s2] .robot-caption', { hasText: 'leader' }).waitFor();
+    await page.locator('.front-go:focus').waitFor();
 
-      for (const [name, [id, selector]] of Object.entries(TOUR)) {
-        await page.evaluate((address) => void (location.hash = address), addressOf(name as SitePage, id));
-        await page.locator(selector).first().waitFor();
-        await page.locator('h1:focus font').first().waitFor();
-        expect(await page.locator('main').evaluate((main) => main.scrollWidth - main.clientWidth), name).toBe(0);
-      }
-      expect(problems).toEqual([]);
-    });
+    for (const [name, [id, selector]] of Object.entries(TOUR)) {
+      await page.evaluate((address) => void (location.hash = address), addressOf(name as SitePage, id));
+      await page.locator(selector).first().waitFor();
+      await page.locator('h1:focus font').first().waitFor();
+      expect(await page.locator('main').evaluate((main) => main.scrollWidth - main.clientWidth), name).toBe(0);
+    }
+    expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('a translated run steps through every pane and its slides, and keeps its names', INTERACTS, async () => {
-      const page = await open('#s=basics/one-write', { reducedMotion: 'reduce' });
-      await server(page, 's1').waitFor();
-      await startTranslator(page);
-      await stepForward(page, 3);
-      const texts = await translatedTexts(page);
-      expect(texts).toContain('Leader');
-      expect(texts.filter((text) => /^(alice|s1|\/\w+)$/.test(text))).toEqual([]);
+  test('a translated run steps through every pane and its slides, and keeps its names', { tags: ['full'] }, async () => {
+    const page = await open('#s=basics/one-write', { reducedMotion: 'reduce' });
+    await server(page, 's1').waitFor();
+    await startTranslator(page);
+    await stepForward(page, 3);
+    const texts = await translatedTexts(page);
+    expect(texts).toContain('Leader');
+    expect(texts.filter((text) => /^(alice|s1|\/\w+)$/.test(text))).toEqual([]);
 
-      await showEvents(page);
-      for (const name of ['Logs', 'Znodes', 'Inspect']) await openPanel(page, name);
-      await showElection(page);
-      await showLanes(page);
+    await showEvents(page);
+    for (const name of ['Logs', 'Znodes', 'Inspect']) await openPanel(page, name);
+    await showElection(page);
+    await showLanes(page);
 
-      const heard = await recordAnnouncements(page);
-      await page.keyboard.press('f');
-      const slide = page.locator('.present-words h1');
-      await slide.waitFor();
-      await stepForward(page, 1);
-      await expect.poll(async () => (await heard(/./)).at(-1) === (await slide.textContent())).toBe(true);
-      expect(problems).toEqual([]);
-    });
+    const heard = await recordAnnouncements(page);
+    await page.keyboard.press('f');
+    const slide = page.locator('.present-words h1');
+    await slide.waitFor();
+    await stepForward(page, 1);
+    await expect.poll(async () => (await heard(/./)).at(-1) === (await slide.textContent())).toBe(true);
+    expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('a challenge starts at its heading, and its replies and goal are announced once', async () => {
-      const page = await open('#s=lessons/who-brings-the-soup&lesson=8', DOUBLED);
-      await startTranslator(page);
-      await skipStills(page);
-      await page.locator('.lesson-actions > button:last-child').press('Enter');
-      await button(page, GUIDE_TEXT.next).press('Enter');
-      await page.locator('.is-challenge h1:focus').waitFor();
-      for (const part of ['h1', '.lesson-stage']) expect((await page.locator(part).boundingBox())!.y, part).toBeLessThan(150);
-      await page.getByRole('list', { name: GUIDE_TEXT.goal }).waitFor();
-      await button(page, GUIDE_TEXT.hint).press('Enter');
-      await page.locator('.lesson-hint:focus').waitFor();
+  test('a challenge starts at its heading, and its replies and goal are announced once', { tags: ['full'] }, async () => {
+    const page = await open('#s=lessons/who-brings-the-soup&lesson=8', DOUBLED);
+    await startTranslator(page);
+    await skipStills(page);
+    await page.locator('.lesson-actions > button:last-child').press('Enter');
+    await button(page, GUIDE_TEXT.next).press('Enter');
+    await page.locator('.is-challenge h1:focus').waitFor();
+    for (const part of ['h1', '.lesson-stage']) expect((await page.locator(part).boundingBox())!.y, part).toBeLessThan(150);
+    await page.getByRole('list', { name: GUIDE_TEXT.goal }).waitFor();
+    await button(page, GUIDE_TEXT.hint).press('Enter');
+    await page.locator('.lesson-hint:focus').waitFor();
 
-      const heard = await recordAnnouncements(page);
-      const prompt = page.getByRole('textbox', { name: 'Command for alice' });
-      await prompt.fill('ls /party/dishes');
-      await prompt.press('Enter');
-      await expect.poll(() => heard(/bread, pie/)).toHaveLength(1);
-      await prompt.fill('set /party/dishes/pie/cook alice');
-      await prompt.press('Enter');
-      await expect.poll(() => heard(/^The cook of .* \(done\)$/)).toHaveLength(1);
-      expect(await heard(/bread, pie/)).toHaveLength(1);
-      expect(problems).toEqual([]);
-    });
+    const heard = await recordAnnouncements(page);
+    const prompt = page.getByRole('textbox', { name: 'Command for alice' });
+    await prompt.fill('ls /party/dishes');
+    await prompt.press('Enter');
+    await expect.poll(() => heard(/bread, pie/)).toHaveLength(1);
+    await prompt.fill('set /party/dishes/pie/cook alice');
+    await prompt.press('Enter');
+    await expect.poll(() => heard(/^The cook of .* \(done\)$/)).toHaveLength(1);
+    expect(await heard(/bread, pie/)).toHaveLength(1);
+    expect(problems).toEqual([]);
   });
 
   test("the workbench announces a typed command's reply once", async () => {
@@ -130,81 +122,79 @@ suite('browser', findChromium(), (chromium) => {
     expect(await heard(/quota/)).toHaveLength(1);
   });
 
-  inFullRun(() => {
-    test('a lab announces its score and first mistake but no counts, and its editor shows the way out', async () => {
-      const page = await open('#labs=vote', QUADRUPLED);
-      await startTranslator(page);
-      await page.getByRole('textbox', { name: 'Your program' }).focus();
-      expect(await heightOf(page.locator('.editor'))).toBeGreaterThan(150);
-      expect(await styleOf(page.locator('.cm-focused'), 'content', '::after')).toContain('Esc');
-      for (const key of ['ControlOrMeta+a', 'Escape', 'Shift+Tab']) await page.keyboard.press(key);
-      await page.locator('button:focus', { hasText: 'Grade' }).waitFor();
+  test('a lab announces its score and first mistake but no counts, and its editor shows the way out', { tags: ['full'] }, async () => {
+    const page = await open('#labs=vote', QUADRUPLED);
+    await startTranslator(page);
+    await page.getByRole('textbox', { name: 'Your program' }).focus();
+    expect(await heightOf(page.locator('.editor'))).toBeGreaterThan(150);
+    expect(await styleOf(page.locator('.cm-focused'), 'content', '::after')).toContain('Esc');
+    for (const key of ['ControlOrMeta+a', 'Escape', 'Shift+Tab']) await page.keyboard.press(key);
+    await page.locator('button:focus', { hasText: 'Grade' }).waitFor();
 
-      const heard = await recordAnnouncements(page);
-      await button(page, 'Grade').press('Enter');
-      await expect.poll(() => heard(/^\d+ of 100 points\. Fix this first: .+/)).toHaveLength(1);
-      expect(await heard(/./)).toHaveLength(2);
-      expect(problems).toEqual([]);
-    });
+    const heard = await recordAnnouncements(page);
+    await button(page, 'Grade').press('Enter');
+    await expect.poll(() => heard(/^\d+ of 100 points\. Fix this first: .+/)).toHaveLength(1);
+    expect(await heard(/./)).toHaveLength(2);
+    expect(problems).toEqual([]);
+  });
 
-    test('a service on Learn announces its steps', async () => {
-      const page = await open('#lessons=naming', DOUBLED);
-      const demo = page.frameLocator('.course-opening iframe');
-      await demo
-        .getByRole('paragraph')
-        .getByText(/creates the ephemeral znode/)
-        .waitFor();
-      expect(await heightOf(demo.owner())).toBeLessThan(DOUBLED.viewport.height);
-      await startTranslator(page.frames()[1]!);
-      await button(demo, 'Next').press('Enter');
-      await demo
-        .getByRole('status')
-        .getByText(/caller lists and watches/)
-        .waitFor();
-      expect(problems).toEqual([]);
-    });
+  test('a service on Learn announces its steps', { tags: ['full'] }, async () => {
+    const page = await open('#lessons=naming', DOUBLED);
+    const demo = page.frameLocator('.course-opening iframe');
+    await demo
+      .getByRole('paragraph')
+      .getByText(/creates the ephemeral znode/)
+      .waitFor();
+    expect(await heightOf(demo.owner())).toBeLessThan(DOUBLED.viewport.height);
+    await startTranslator(page.frames()[1]!);
+    await button(demo, 'Next').press('Enter');
+    await demo
+      .getByRole('status')
+      .getByText(/caller lists and watches/)
+      .waitFor();
+    expect(problems).toEqual([]);
+  });
 
-    test('a zoomed failover has room for the picture and Story, with Next in view', async () => {
-      const page = await openAt(900, 'basics/live-ensemble', DOUBLED);
-      await startTranslator(page);
-      await button(page, 'Kill the leader').press('Enter');
-      await server(page, 's3', 'Down').waitFor();
-      await stepForward(page, 2);
-      await page.locator('main :focus').waitFor();
+  test('a zoomed failover has room for the picture and Story, with Next in view', { tags: ['full'] }, async () => {
+    const page = await openAt(900, 'basics/live-ensemble', DOUBLED);
+    await startTranslator(page);
+    await button(page, 'Kill the leader').press('Enter');
+    await server(page, 's3', 'Down').waitFor();
+    await stepForward(page, 2);
+    await page.locator('main :focus').waitFor();
 
-      for (const { viewport } of [DOUBLED, QUADRUPLED]) {
-        await page.setViewportSize(viewport);
-        await openPanel(page, 'Story');
-        await expect.poll(() => heightOf(page.locator('.story-list'))).toBeGreaterThan(180);
-        await openPanel(page, 'Ensemble');
-        await expect.poll(() => heightOf(page.locator('.live-scene'))).toBeGreaterThan(200);
-        const next = (await button(page, 'Next step').boundingBox())!;
-        expect(next.y + next.height).toBeLessThanOrEqual(viewport.height);
-      }
-      expect(problems).toEqual([]);
-    });
+    for (const { viewport } of [DOUBLED, QUADRUPLED]) {
+      await page.setViewportSize(viewport);
+      await openPanel(page, 'Story');
+      await expect.poll(() => heightOf(page.locator('.story-list'))).toBeGreaterThan(180);
+      await openPanel(page, 'Ensemble');
+      await expect.poll(() => heightOf(page.locator('.live-scene'))).toBeGreaterThan(200);
+      const next = (await button(page, 'Next step').boundingBox())!;
+      expect(next.y + next.height).toBeLessThanOrEqual(viewport.height);
+    }
+    expect(problems).toEqual([]);
+  });
 
-    test('one switch turns off the single-key shortcuts, and stays off after a reload', async () => {
-      const page = await openAt(650);
-      await page.keyboard.press('?');
-      await page.getByRole('switch', { name: 'Single-key shortcuts' }).press(' ');
-      await page.reload();
-      await atEvent(page, 650);
-      for (const key of ['n', 'f', '?', ' ', 'ArrowLeft']) await page.keyboard.press(key);
-      await atEvent(page, 649);
-      expect(await page.locator('.present, [role=dialog]').count()).toBe(0);
-      await page.keyboard.press('Control+k');
-      await page.getByRole('dialog').waitFor();
-    });
+  test('one switch turns off the single-key shortcuts, and stays off after a reload', { tags: ['full'] }, async () => {
+    const page = await openAt(650);
+    await page.keyboard.press('?');
+    await page.getByRole('switch', { name: 'Single-key shortcuts' }).press(' ');
+    await page.reload();
+    await atEvent(page, 650);
+    for (const key of ['n', 'f', '?', ' ', 'ArrowLeft']) await page.keyboard.press(key);
+    await atEvent(page, 649);
+    expect(await page.locator('.present, [role=dialog]').count()).toBe(0);
+    await page.keyboard.press('Control+k');
+    await page.getByRole('dialog').waitFor();
+  });
 
-    test('forced colors keep the states of records, switches, tabs, and menus', async () => {
-      const page = await openAt(650);
-      await page.emulateMedia({ forcedColors: 'active' });
-      expect(await styleOf(page.locator('.log-legend .record[data-fill=applied]'), 'border-bottom-width')).toBe('3px');
-      expect(await styleOf(page.locator('.ui-switch-track'), 'border-top-width', '::after')).toBe('5px');
-      expect(await styleOf(page.getByRole('tab', { selected: true }), 'text-decoration-line')).toBe('underline');
-      await button(page, 'Theme').press('Enter');
-      expect(await styleOf(page.locator('[role=menuitem][data-focused]'), 'outline-style')).toBe('solid');
-    });
+  test('forced colors keep the states of records, switches, tabs, and menus', { tags: ['full'] }, async () => {
+    const page = await openAt(650);
+    await page.emulateMedia({ forcedColors: 'active' });
+    expect(await styleOf(page.locator('.log-legend .record[data-fill=applied]'), 'border-bottom-width')).toBe('3px');
+    expect(await styleOf(page.locator('.ui-switch-track'), 'border-top-width', '::after')).toBe('5px');
+    expect(await styleOf(page.getByRole('tab', { selected: true }), 'text-decoration-line')).toBe('underline');
+    await button(page, 'Theme').press('Enter');
+    expect(await styleOf(page.locator('[role=menuitem][data-focused]'), 'outline-style')).toBe('solid');
   });
 });

@@ -5,7 +5,6 @@ import { FAILING_SCRIPTS } from '../explain/failing-scripts.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { COMPUTES } from './long-reasons.ts';
 import { dropText, eventOf, runCommand, saveScreenshot, titled, workbench } from './workbench.ts';
 
 const { text } = FAILING_SCRIPTS.find(({ title }) => title === 'a later write')!;
@@ -14,7 +13,7 @@ const CAUSE = `bob's set /a 2 came later, and replaced "1".`;
 suite('browser', findChromium(), (chromium) => {
   const { openAt, problems } = workbench(chromium);
 
-  test('the bar reports a failed line, its entries lead to their moments, and the editor gives the same answer', COMPUTES, async () => {
+  test('the bar reports a failed line, its entries lead to their moments, and the editor gives the same answer', async () => {
     const page = await openAt(100);
     await dropText(page, text);
     await titled(page, /^t$/).waitFor();

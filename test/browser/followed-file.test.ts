@@ -7,10 +7,8 @@ import { expect, test } from 'vitest';
 import { readFragment } from '../../src/scenario/share/fragment.ts';
 import { newFolder } from '../support/folder.ts';
 import { serveFile } from '../support/followed-file.ts';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { RELOADS } from './long-reasons.ts';
 import { eventOf, region, runCommand, saveScreenshot, server, titled, workbench } from './workbench.ts';
 
 const scenario = (name: string, ...before: string[]): string =>
@@ -34,8 +32,10 @@ suite('browser', findChromium(), (chromium) => {
     return { page, save, named, stop };
   }
 
-  inFullRun(() => {
-    test('it opens at the failure, stays at that line through a save, and shows a mistake above the last good run', async () => {
+  test(
+    'it opens at the failure, stays at that line through a save, and shows a mistake above the last good run',
+    { tags: ['full'] },
+    async () => {
       const { page, save } = await follow(scenario('First'));
       await titled(page, 'First').waitFor();
       await server(page, 's1', 'Down').waitFor();
@@ -62,10 +62,10 @@ suite('browser', findChromium(), (chromium) => {
       await page.reload();
       save(scenario('Fifth'));
       await titled(page, 'Fifth').waitFor();
-    });
-  });
+    },
+  );
 
-  test('following survives a reload in the middle of a rerun', RELOADS, async () => {
+  test('following survives a reload in the middle of a rerun', async () => {
     const { page, save } = await follow(scenario('First'));
     await titled(page, 'First').waitFor();
     await page.waitForFunction(() => Object.keys(sessionStorage).some((key) => key.endsWith('followed-file')));
@@ -86,34 +86,32 @@ suite('browser', findChromium(), (chromium) => {
     await titled(page, 'Third').waitFor();
   });
 
-  inFullRun(() => {
-    test("a save doesn't replace an edit made in the browser, and the page never writes the file", async () => {
-      const { page, save, named, stop } = await follow(scenario('First'));
-      await titled(page, 'First').waitFor();
-      await runCommand(page, 'Edit scenario', /^Edit/);
-      const editor = page.locator('.scenario-editor .cm-content');
-      await editor.click();
-      await page.keyboard.press('ControlOrMeta+End');
-      await page.keyboard.type('# my note');
+  test("a save doesn't replace an edit made in the browser, and the page never writes the file", { tags: ['full'] }, async () => {
+    const { page, save, named, stop } = await follow(scenario('First'));
+    await titled(page, 'First').waitFor();
+    await runCommand(page, 'Edit scenario', /^Edit/);
+    const editor = page.locator('.scenario-editor .cm-content');
+    await editor.click();
+    await page.keyboard.press('ControlOrMeta+End');
+    await page.keyboard.type('# my note');
 
-      save(scenario('Second'));
-      await notices(page).getByText('mine.yaml was saved').waitFor();
-      expect(await editor.textContent()).toContain('# my note');
+    save(scenario('Second'));
+    await notices(page).getByText('mine.yaml was saved').waitFor();
+    expect(await editor.textContent()).toContain('# my note');
 
-      await notices(page).getByRole('button', { name: 'Open the file' }).click();
-      await titled(page, 'Second').waitFor();
-      expect(await page.evaluate(() => JSON.stringify(Object.values(localStorage)))).toContain('# my note');
-      expect(readFileSync(named, 'utf8')).toBe(scenario('Second'));
+    await notices(page).getByRole('button', { name: 'Open the file' }).click();
+    await titled(page, 'Second').waitFor();
+    expect(await page.evaluate(() => JSON.stringify(Object.values(localStorage)))).toContain('# my note');
+    expect(readFileSync(named, 'utf8')).toBe(scenario('Second'));
 
-      await stop();
-      await notices(page).getByText('No longer following mine.yaml').waitFor();
-    });
+    await stop();
+    await notices(page).getByText('No longer following mine.yaml').waitFor();
+  });
 
-    test('a file that starts with a mistake runs once it is fixed', async () => {
-      const { page, save } = await follow(scenario('First', 'kil: s2'));
-      await notices(page).getByText('mine.yaml has a mistake', { exact: true }).waitFor();
-      save(scenario('Fixed'));
-      await titled(page, 'Fixed').waitFor();
-    });
+  test('a file that starts with a mistake runs once it is fixed', { tags: ['full'] }, async () => {
+    const { page, save } = await follow(scenario('First', 'kil: s2'));
+    await notices(page).getByText('mine.yaml has a mistake', { exact: true }).waitFor();
+    save(scenario('Fixed'));
+    await titled(page, 'Fixed').waitFor();
   });
 });

@@ -3,10 +3,9 @@
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import { FULL_COURSE } from '../support/course.ts';
-import { inFullRun, sampleOf } from '../support/sample.ts';
+import { sampleOf } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { INTERACTS, PLAYS, SCANS } from './long-reasons.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { saveScreenshot, workbench } from './workbench.ts';
 import { HOME_TEXT, BUG_FILMSTRIP_TEXT, VERDICT_TEXTS } from '../../web/text/home.ts';
@@ -31,34 +30,32 @@ suite('browser', findChromium(), (chromium) => {
   const headline = (page: Page, name: string | RegExp) => page.getByRole('heading', { level: 1, name });
   const press = (page: Page, name: string | RegExp): Promise<void> => page.getByRole('button', { name }).first().click();
 
-  inFullRun(() => {
-    test('clicking through the home page shows the whole introduction and where to go next', async () => {
-      const page = await open();
-      await headline(page, HOME_TEXT.before.headline).waitFor();
-      await press(page, 'Kill the leader');
-      await headline(page, 'You killed s3. They still remember.').waitFor();
-      await page.getByText(HOME_TEXT.wroteIt).waitFor();
-      await saveScreenshot(page, 'front-killed');
-      await page.getByRole('link', { name: 'Learn why' }).click();
-      await page.getByText('Any two majorities overlap.').waitFor();
-      await page.goBack();
-      await headline(page, 'You killed s3. They still remember.').waitFor();
-      await press(page, 'Now kill s2 too');
-      await headline(page, 'No answer. But nothing is lost.').waitFor();
-      await press(page, 'Restart s2');
-      await headline(page, 'They still remember.').waitFor();
-      await press(page, 'Watch it');
-      await press(page, /^Followers copy the leader/);
-      await headline(page, BUG_FILMSTRIP_TEXT.forgot).waitFor();
-      await page.getByText(HOME_TEXT.wasConfirmed, { exact: true }).waitFor();
-      await saveScreenshot(page, 'front-bug');
-      await page.getByRole('link', { name: /^Learn how it works/ }).click();
-      await page.getByRole('heading', { name: FULL_COURSE.title }).waitFor();
-      await page.goBack();
-      await headline(page, BUG_FILMSTRIP_TEXT.forgot).waitFor();
-      await page.getByRole('navigation', { name: 'Site' }).getByRole('link', { name: 'Hunt' }).click();
-      await page.locator('.page a[aria-current]', { hasText: 'Hunt' }).waitFor();
-    });
+  test('clicking through the home page shows the whole introduction and where to go next', { tags: ['full'] }, async () => {
+    const page = await open();
+    await headline(page, HOME_TEXT.before.headline).waitFor();
+    await press(page, 'Kill the leader');
+    await headline(page, 'You killed s3. They still remember.').waitFor();
+    await page.getByText(HOME_TEXT.wroteIt).waitFor();
+    await saveScreenshot(page, 'front-killed');
+    await page.getByRole('link', { name: 'Learn why' }).click();
+    await page.getByText('Any two majorities overlap.').waitFor();
+    await page.goBack();
+    await headline(page, 'You killed s3. They still remember.').waitFor();
+    await press(page, 'Now kill s2 too');
+    await headline(page, 'No answer. But nothing is lost.').waitFor();
+    await press(page, 'Restart s2');
+    await headline(page, 'They still remember.').waitFor();
+    await press(page, 'Watch it');
+    await press(page, /^Followers copy the leader/);
+    await headline(page, BUG_FILMSTRIP_TEXT.forgot).waitFor();
+    await page.getByText(HOME_TEXT.wasConfirmed, { exact: true }).waitFor();
+    await saveScreenshot(page, 'front-bug');
+    await page.getByRole('link', { name: /^Learn how it works/ }).click();
+    await page.getByRole('heading', { name: FULL_COURSE.title }).waitFor();
+    await page.goBack();
+    await headline(page, BUG_FILMSTRIP_TEXT.forgot).waitFor();
+    await page.getByRole('navigation', { name: 'Site' }).getByRole('link', { name: 'Hunt' }).click();
+    await page.locator('.page a[aria-current]', { hasText: 'Hunt' }).waitFor();
   });
 
   test("the Labs page's header has no link back, because the site's menu has one", async () => {
@@ -68,7 +65,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.locator('.labs-page > header a').allTextContents()).toEqual(['Course plan and grading']);
   });
 
-  test("the Hunt page's radio buttons don't take the browser's color", INTERACTS, async () => {
+  test("the Hunt page's radio buttons don't take the browser's color", async () => {
     const page = await bench.blank({});
     await page.goto(bench.address);
     await page.getByRole('navigation', { name: 'Site' }).getByRole('link', { name: 'Workbench' }).click();
@@ -79,18 +76,16 @@ suite('browser', findChromium(), (chromium) => {
     expect(await radio.evaluate((input) => getComputedStyle(input).accentColor)).not.toBe('auto');
   });
 
-  inFullRun(() => {
-    test('a server log that is dropped on the home page opens the incident report', async () => {
-      const page = await open();
-      await page.evaluate(() => {
-        const dataTransfer = new DataTransfer();
-        const line = '2024-01-01 10:00:00,000 [myid:1] - INFO  [QuorumPeer[myid=1]:QuorumPeer@1430] - LOOKING\n';
-        dataTransfer.items.add(new File([line], 'zookeeper.log'));
-        document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
-      });
-      await page.locator('main').getByText('zookeeper.log').first().waitFor();
-      expect(new URL(page.url()).hash).toBe('#incident');
+  test('a server log that is dropped on the home page opens the incident report', { tags: ['full'] }, async () => {
+    const page = await open();
+    await page.evaluate(() => {
+      const dataTransfer = new DataTransfer();
+      const line = '2024-01-01 10:00:00,000 [myid:1] - INFO  [QuorumPeer[myid=1]:QuorumPeer@1430] - LOOKING\n';
+      dataTransfer.items.add(new File([line], 'zookeeper.log'));
+      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
     });
+    await page.locator('main').getByText('zookeeper.log').first().waitFor();
+    expect(new URL(page.url()).hash).toBe('#incident');
   });
 
   test("on a phone, the page says that it's a simulation, a long note fits, and the menu names its server", async () => {
@@ -108,46 +103,44 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('group', { name: 'Actions for s2' }).getByText('s2').waitFor();
   });
 
-  inFullRun(() => {
-    test("the keyboard can use a server's buttons, cut a link, and wipe a disk", async () => {
-      const page = await open();
-      await page.keyboard.press('Escape');
-      // The robot face drawn on a server is part of the server's button.
-      const { x, y } = (await page.locator('.robot-head').nth(1).boundingBox())!;
-      await page.mouse.click(x + 20, y + 20);
-      await page.getByRole('group', { name: 'Actions for s2' }).waitFor();
-      await page.keyboard.press('Escape');
-      await page.getByRole('button', { name: /^s1, follower/ }).press('Enter');
-      const group = page.getByRole('group', { name: 'Actions for s1' });
-      expect(await group.getByRole('button').allTextContents()).toEqual(['Kill', 'Cut off', 'Unplug', 'Wipe']);
-      expect(await page.evaluate(() => document.activeElement?.textContent)).toBe('Kill');
-      await group.getByRole('button', { name: 'Wipe' }).press('Enter');
-      await headline(page, 'They still remember.').waitFor();
-      await page.getByRole('button', { name: 'Cut the link between s1 and s2' }).press('Enter');
-      await page.getByRole('button', { name: 'Restore the link between s1 and s2' }).waitFor();
-      await expect.poll(() => page.getByRole('list', { name: 'Your attempts' }).getByRole('listitem').count()).toBe(2);
-    });
-
-    test("a visitor's note and attempts go to a friend, and the same run opens in the workbench", async () => {
-      const page = await open();
-      await press(page, 'Write your own note');
-      await page.getByRole('textbox').fill('<b>"Cake" & #tea</b>');
-      await page.keyboard.press('Enter');
-      await headline(page, 'Saved. Alice has her confirmation.').waitFor();
-      await press(page, 'Kill the leader');
-      await headline(page, 'You killed s3. They still remember.').waitFor();
-      await press(page, 'Dare a friend');
-      await page.waitForFunction(() => location.hash.startsWith('#note='));
-      const friend = await open(new URL(page.url()).hash);
-      await friend.getByText('A friend has dared you').waitFor();
-      await friend.getByText('Killed s3').waitFor();
-      await friend.getByRole('button', { name: 's2, follower. On disk: <b>"Cake" & #tea</b>' }).waitFor();
-      await press(page, HOME_TEXT.toWorkbench);
-      await page.getByRole('button', { name: /^s2 Leader, epoch 2/ }).waitFor();
-    });
+  test("the keyboard can use a server's buttons, cut a link, and wipe a disk", { tags: ['full'] }, async () => {
+    const page = await open();
+    await page.keyboard.press('Escape');
+    // The robot face drawn on a server is part of the server's button.
+    const { x, y } = (await page.locator('.robot-head').nth(1).boundingBox())!;
+    await page.mouse.click(x + 20, y + 20);
+    await page.getByRole('group', { name: 'Actions for s2' }).waitFor();
+    await page.keyboard.press('Escape');
+    await page.getByRole('button', { name: /^s1, follower/ }).press('Enter');
+    const group = page.getByRole('group', { name: 'Actions for s1' });
+    expect(await group.getByRole('button').allTextContents()).toEqual(['Kill', 'Cut off', 'Unplug', 'Wipe']);
+    expect(await page.evaluate(() => document.activeElement?.textContent)).toBe('Kill');
+    await group.getByRole('button', { name: 'Wipe' }).press('Enter');
+    await headline(page, 'They still remember.').waitFor();
+    await page.getByRole('button', { name: 'Cut the link between s1 and s2' }).press('Enter');
+    await page.getByRole('button', { name: 'Restore the link between s1 and s2' }).waitFor();
+    await expect.poll(() => page.getByRole('list', { name: 'Your attempts' }).getByRole('listitem').count()).toBe(2);
   });
 
-  test("killing the leader before the write is confirmed doesn't count as an attempt", PLAYS, async () => {
+  test("a visitor's note and attempts go to a friend, and the same run opens in the workbench", { tags: ['full'] }, async () => {
+    const page = await open();
+    await press(page, 'Write your own note');
+    await page.getByRole('textbox').fill('<b>"Cake" & #tea</b>');
+    await page.keyboard.press('Enter');
+    await headline(page, 'Saved. Alice has her confirmation.').waitFor();
+    await press(page, 'Kill the leader');
+    await headline(page, 'You killed s3. They still remember.').waitFor();
+    await press(page, 'Dare a friend');
+    await page.waitForFunction(() => location.hash.startsWith('#note='));
+    const friend = await open(new URL(page.url()).hash);
+    await friend.getByText('A friend has dared you').waitFor();
+    await friend.getByText('Killed s3').waitFor();
+    await friend.getByRole('button', { name: 's2, follower. On disk: <b>"Cake" & #tea</b>' }).waitFor();
+    await press(page, HOME_TEXT.toWorkbench);
+    await page.getByRole('button', { name: /^s2 Leader, epoch 2/ }).waitFor();
+  });
+
+  test("killing the leader before the write is confirmed doesn't count as an attempt", async () => {
     const page = await open();
     await press(page, 'Write your own note');
     await press(page, 'Save it');
@@ -159,7 +152,7 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   describe.for(sampleOf(SCREENS, 1))('%s, %i wide', ([colorScheme, width, height]) => {
-    test("the home page passes axe, doesn't overflow, and skips no step with reduced motion", SCANS, async () => {
+    test("the home page passes axe, doesn't overflow, and skips no step with reduced motion", async () => {
       const page = await open('', { colorScheme, viewport: { width, height }, reducedMotion: 'reduce' });
       const found = await accessibilityViolations(page);
       await press(page, 'Kill the leader');

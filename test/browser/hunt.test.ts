@@ -10,11 +10,9 @@ import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { zablab } from '../support/command-line.ts';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { NOTHING } from '../web/moment.ts';
 import { findChromium } from './chromium.ts';
-import { COMPUTES, PLAYS, RELOADS } from './long-reasons.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { cursorOf, dropText, eventOf, region, saveScreenshot, showReleases, titled, workbench, goToViolation } from './workbench.ts';
 
@@ -34,7 +32,7 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => fields.count()).toBe(2);
   });
 
-  test("a scenario's first choice is the sweep, whose finding opens in the editor", COMPUTES, async () => {
+  test("a scenario's first choice is the sweep, whose finding opens in the editor", async () => {
     const page = await open();
     await dropText(
       page,
@@ -63,50 +61,52 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('This line fails: expected x, but got NONODE.').waitFor();
   });
 
-  inFullRun(() => {
-    test('a change that no run consults is inconclusive, and one click hunts it from a scenario that does', async () => {
-      const page = await open('#hunt');
-      await page.getByRole('radio', { name: 'Your change to Zab' }).click();
-      await page.getByRole('textbox', { name: 'Your change to Zab' }).fill('export const exitsWhenNotTruncated = false;');
-      await page.getByText('Advanced', { exact: true }).click();
-      await page.getByLabel('Last seed').fill('2');
-      await page.getByRole('button', { name: 'Start the hunt' }).click();
-      await page.getByRole('heading', { name: /^Inconclusive/ }).waitFor();
-      await page.getByText('The rule exitsWhenNotTruncated was consulted in none of 2 runs.').waitFor();
-      await page.getByRole('button', { name: 'Hunt from bugs/zookeeper-3701' }).click();
-      await page.getByText(/in the scenario bugs\/zookeeper-3701/).waitFor();
-      await page.locator('.hunt-results > li').waitFor();
-    });
+  test('a change that no run consults is inconclusive, and one click hunts it from a scenario that does', { tags: ['full'] }, async () => {
+    const page = await open('#hunt');
+    await page.getByRole('radio', { name: 'Your change to Zab' }).click();
+    await page.getByRole('textbox', { name: 'Your change to Zab' }).fill('export const exitsWhenNotTruncated = false;');
+    await page.getByText('Advanced', { exact: true }).click();
+    await page.getByLabel('Last seed').fill('2');
+    await page.getByRole('button', { name: 'Start the hunt' }).click();
+    await page.getByRole('heading', { name: /^Inconclusive/ }).waitFor();
+    await page.getByText('The rule exitsWhenNotTruncated was consulted in none of 2 runs.').waitFor();
+    await page.getByRole('button', { name: 'Hunt from bugs/zookeeper-3701' }).click();
+    await page.getByText(/in the scenario bugs\/zookeeper-3701/).waitFor();
+    await page.locator('.hunt-results > li').waitFor();
+  });
 
-    test('a running hunt keeps the counts of its rules folded', async () => {
-      const page = await open('#hunt');
-      await page.getByRole('radio', { name: 'Your change to Zab' }).click();
-      await page.getByRole('textbox', { name: 'Your change to Zab' }).fill('export const exitsWhenNotTruncated = false;');
-      await page.getByRole('button', { name: 'Start the hunt' }).click();
-      const counts = page.getByText(/exitsWhenNotTruncated was consulted/);
-      await counts.waitFor({ state: 'attached' });
-      expect(await counts.isVisible()).toBe(false);
-      await page.getByText('What the hunt searched').click();
-      await counts.waitFor();
-      await page.getByRole('button', { name: 'Stop', exact: true }).click();
-    });
+  test('a running hunt keeps the counts of its rules folded', { tags: ['full'] }, async () => {
+    const page = await open('#hunt');
+    await page.getByRole('radio', { name: 'Your change to Zab' }).click();
+    await page.getByRole('textbox', { name: 'Your change to Zab' }).fill('export const exitsWhenNotTruncated = false;');
+    await page.getByRole('button', { name: 'Start the hunt' }).click();
+    const counts = page.getByText(/exitsWhenNotTruncated was consulted/);
+    await counts.waitFor({ state: 'attached' });
+    expect(await counts.isVisible()).toBe(false);
+    await page.getByText('What the hunt searched').click();
+    await counts.waitFor();
+    await page.getByRole('button', { name: 'Stop', exact: true }).click();
+  });
 
-    test('a harmless change gets a short run, which opens beside the same run without it', async () => {
-      const page = await open('#hunt');
-      await page.getByRole('radio', { name: 'Your change to Zab' }).click();
-      await page.getByRole('textbox', { name: 'Your change to Zab' }).fill('export const needsSnapshotAfter = () => true;');
-      await page.getByText('Advanced', { exact: true }).click();
-      await page.getByLabel('Last seed').fill('1');
-      await page.getByRole('button', { name: 'Start the hunt' }).click();
-      await page.getByText(/^This run comes from seed 1, and was shortened/).waitFor({ timeout: 90_000 });
-      expect(await accessibilityViolations(page)).toEqual([]);
-      const question = await region(page, 'A run that your change altered').getByRole('heading').innerText();
-      await page.getByRole('button', { name: 'Compare the runs' }).click();
-      await page.getByRole('columnheader', { name: 'With the change' }).waitFor();
-      expect(await page.locator('.compare-heading h2').innerText()).toBe(question);
-    });
+  test('a harmless change gets a short run, which opens beside the same run without it', { tags: ['full'] }, async () => {
+    const page = await open('#hunt');
+    await page.getByRole('radio', { name: 'Your change to Zab' }).click();
+    await page.getByRole('textbox', { name: 'Your change to Zab' }).fill('export const needsSnapshotAfter = () => true;');
+    await page.getByText('Advanced', { exact: true }).click();
+    await page.getByLabel('Last seed').fill('1');
+    await page.getByRole('button', { name: 'Start the hunt' }).click();
+    await page.getByText(/^This run comes from seed 1, and was shortened/).waitFor({ timeout: 90_000 });
+    expect(await accessibilityViolations(page)).toEqual([]);
+    const question = await region(page, 'A run that your change altered').getByRole('heading').innerText();
+    await page.getByRole('button', { name: 'Compare the runs' }).click();
+    await page.getByRole('columnheader', { name: 'With the change' }).waitFor();
+    expect(await page.locator('.compare-heading h2').innerText()).toBe(question);
+  });
 
-    test('an edited rule shows its errors at their line, is kept, and loses a write that its link shows anywhere', async () => {
+  test(
+    'an edited rule shows its errors at their line, is kept, and loses a write that its link shows anywhere',
+    { tags: ['full'] },
+    async () => {
       const page = await open('#zab');
       await page.getByRole('link', { name: 'Change a rule yourself' }).click();
       await page.getByRole('button', { name: 'Add a rule' }).click();
@@ -150,10 +150,10 @@ suite('browser', findChromium(), (chromium) => {
       await fresh.getByRole('link', { name: 'Edit the change' }).click();
       await fresh.getByRole('textbox', { name: 'Your change to Zab' }).getByText('count > 0').waitFor();
       expect(problems).toEqual([]);
-    });
-  });
+    },
+  );
 
-  test("a kept link is explained at its harm, and its replay doesn't stop at the mistake before that", PLAYS, async () => {
+  test("a kept link is explained at its harm, and its replay doesn't stop at the mistake before that", async () => {
     const page = await bench.openFast(KEPT_CHANGE);
     await page.locator('.story').getByText('A committed write was lost').first().waitFor();
     await goToViolation(page);
@@ -164,7 +164,7 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => eventOf(page)).toBe(event);
   });
 
-  test("kept code opens with its servers, and a link's code doesn't make the user's own unreachable", RELOADS, async () => {
+  test("kept code opens with its servers, and a link's code doesn't make the user's own unreachable", async () => {
     const page = await open('#hunt=change');
     const stored = JSON.parse(readFileSync('test/kept/change-storage-0.7.0.json', 'utf8')) as Record<string, string>;
     await page.evaluate((entries) => entries.forEach(([key, value]) => localStorage.setItem(key, value)), Object.entries(stored));
@@ -182,25 +182,23 @@ suite('browser', findChromium(), (chromium) => {
     await editor.getByText('// mine').waitFor();
   });
 
-  inFullRun(() => {
-    test("a hunt keeps the open scenario's own rule", async () => {
-      const page = await open('#s=basics/first-steps');
-      const code = 'mutations: [mine]\ncode:\n  mine: "export const commits = (_, acks) => acks.length > 0;"\n';
-      await dropText(page, `name: One ack\nclients: [a]\nscript: [until: all serving]\n${code}`);
-      await titled(page, 'One ack').waitFor();
-      await page.getByRole('link', { name: 'Hunt', exact: true }).click();
-      await page.getByRole('radio', { name: 'Your scenario' }).click();
-      await page.getByRole('radio', { name: /^Use its ensemble/ }).click();
-      await page.getByRole('button', { name: 'Start the hunt' }).click();
-      await page.getByText(/"One ack" with mine@\w+\.$/).waitFor();
-      await page.getByText(/Caused by mine@/).waitFor();
-      await saveScreenshot(page, 'hunt-own-rule');
-      await page.getByRole('button', { name: 'Open at the violation' }).click();
-      await titled(page, /^I-\w+ violat\w+$/).waitFor();
-    });
+  test("a hunt keeps the open scenario's own rule", { tags: ['full'] }, async () => {
+    const page = await open('#s=basics/first-steps');
+    const code = 'mutations: [mine]\ncode:\n  mine: "export const commits = (_, acks) => acks.length > 0;"\n';
+    await dropText(page, `name: One ack\nclients: [a]\nscript: [until: all serving]\n${code}`);
+    await titled(page, 'One ack').waitFor();
+    await page.getByRole('link', { name: 'Hunt', exact: true }).click();
+    await page.getByRole('radio', { name: 'Your scenario' }).click();
+    await page.getByRole('radio', { name: /^Use its ensemble/ }).click();
+    await page.getByRole('button', { name: 'Start the hunt' }).click();
+    await page.getByText(/"One ack" with mine@\w+\.$/).waitFor();
+    await page.getByText(/Caused by mine@/).waitFor();
+    await saveScreenshot(page, 'hunt-own-rule');
+    await page.getByRole('button', { name: 'Open at the violation' }).click();
+    await titled(page, /^I-\w+ violat\w+$/).waitFor();
   });
 
-  test('a hunt finds the injected bug, and its file replays the same in the browser and the CLI', COMPUTES, async () => {
+  test('a hunt finds the injected bug, and its file replays the same in the browser and the CLI', async () => {
     const page = await open('#hunt');
     await page.getByRole('button', { name: 'Remove ZOOKEEPER-2845' }).click();
     await page.getByRole('combobox', { name: 'Add bugs' }).pressSequentially('4643');
@@ -238,59 +236,57 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test("a hunt of the open application finds its bug in the browser's workers", async () => {
-      const text = withOption(readBuiltInScenario('apps/master-failover'), 'fencing', 'false');
-      const page = await openAt(1, 'basics/first-steps');
-      await dropText(page, text);
-      await titled(page, 'Master failover').waitFor();
-      await page.getByRole('link', { name: 'Hunt' }).click();
-      await page.getByRole('radio', { name: 'Your scenario' }).click();
-      await page.getByRole('button', { name: 'Start the hunt' }).click();
-      const found = page.getByRole('listitem', { name: /^Counterexample/ });
-      await found.getByText(/The application broke its rule/).waitFor();
-      await found.getByRole('button', { name: 'Open at the violation' }).click();
-      await page
-        .locator('.story')
-        .getByText(/Line \d+ of \S+: zk.assert/)
-        .waitFor();
-      expect(problems).toEqual([]);
-    });
+  test("a hunt of the open application finds its bug in the browser's workers", { tags: ['full'] }, async () => {
+    const text = withOption(readBuiltInScenario('apps/master-failover'), 'fencing', 'false');
+    const page = await openAt(1, 'basics/first-steps');
+    await dropText(page, text);
+    await titled(page, 'Master failover').waitFor();
+    await page.getByRole('link', { name: 'Hunt' }).click();
+    await page.getByRole('radio', { name: 'Your scenario' }).click();
+    await page.getByRole('button', { name: 'Start the hunt' }).click();
+    const found = page.getByRole('listitem', { name: /^Counterexample/ });
+    await found.getByText(/The application broke its rule/).waitFor();
+    await found.getByRole('button', { name: 'Open at the violation' }).click();
+    await page
+      .locator('.story')
+      .getByText(/Line \d+ of \S+: zk.assert/)
+      .waitFor();
+    expect(problems).toEqual([]);
+  });
 
-    test('the fix can be switched into a run at its violation, and out again', async () => {
-      const text = readFileSync('scenarios/bugs/zookeeper-4643.yaml', 'utf8');
-      const { violation } = runToEnd(openRun(parseScenario(text, 'bug'))).properties.find(({ id }) => id === 'I-LOSS')!;
-      const page = await openAt(violation!.event, 'bugs/zookeeper-4643');
-      const hash = await hashOf(page);
-      await page.getByRole('radio', { name: 'With the fix' }).click();
-      await page.getByRole('button', { name: 'No violations' }).waitFor();
-      await page.getByRole('radio', { name: 'With the bug' }).click();
-      await page.getByRole('button', { name: /^\d violations?/ }).waitFor();
-      expect(await hashOf(page)).toBe(hash);
-    });
+  test('the fix can be switched into a run at its violation, and out again', { tags: ['full'] }, async () => {
+    const text = readFileSync('scenarios/bugs/zookeeper-4643.yaml', 'utf8');
+    const { violation } = runToEnd(openRun(parseScenario(text, 'bug'))).properties.find(({ id }) => id === 'I-LOSS')!;
+    const page = await openAt(violation!.event, 'bugs/zookeeper-4643');
+    const hash = await hashOf(page);
+    await page.getByRole('radio', { name: 'With the fix' }).click();
+    await page.getByRole('button', { name: 'No violations' }).waitFor();
+    await page.getByRole('radio', { name: 'With the bug' }).click();
+    await page.getByRole('button', { name: /^\d violations?/ }).waitFor();
+    expect(await hashOf(page)).toBe(hash);
+  });
 
-    test("a release's bugs can be removed from a run and restored", async () => {
-      const page = await openAt(900, 'releases/zookeeper-4785');
-      const hash = await hashOf(page);
-      await page.getByRole('button', { name: 'Release 3.9.1' }).click();
-      await page.getByRole('menuitem', { name: 'All fixes' }).click();
-      await page.waitForFunction(() => location.hash.includes('preset=fixed'));
-      await showReleases(page);
-      await page.getByRole('menuitem', { name: '3.9.x' }).click();
-      await page.getByRole('menuitem', { name: '3.9.1' }).click();
-      await page.waitForFunction(() => !location.hash.includes('preset=fixed'));
-      expect(await hashOf(page)).toBe(hash);
-      expect(problems).toEqual([]);
-    });
+  test("a release's bugs can be removed from a run and restored", { tags: ['full'] }, async () => {
+    const page = await openAt(900, 'releases/zookeeper-4785');
+    const hash = await hashOf(page);
+    await page.getByRole('button', { name: 'Release 3.9.1' }).click();
+    await page.getByRole('menuitem', { name: 'All fixes' }).click();
+    await page.waitForFunction(() => location.hash.includes('preset=fixed'));
+    await showReleases(page);
+    await page.getByRole('menuitem', { name: '3.9.x' }).click();
+    await page.getByRole('menuitem', { name: '3.9.1' }).click();
+    await page.waitForFunction(() => !location.hash.includes('preset=fixed'));
+    expect(await hashOf(page)).toBe(hash);
+    expect(problems).toEqual([]);
+  });
 
-    test("the open run's failure rate can be plotted", async () => {
-      const page = await openAt(1, 'bugs/commit-with-minority');
-      await page.getByRole('link', { name: 'Hunt' }).click();
-      await page.getByRole('button', { name: 'Plot the failure rate' }).click();
-      await page.getByRole('button', { name: /^Share of runs that violate/ }).click();
-      await region(page, 'Logs').waitFor();
-      await expect.poll(() => eventOf(page)).toBeGreaterThan(1);
-      expect(problems).toEqual([]);
-    });
+  test("the open run's failure rate can be plotted", { tags: ['full'] }, async () => {
+    const page = await openAt(1, 'bugs/commit-with-minority');
+    await page.getByRole('link', { name: 'Hunt' }).click();
+    await page.getByRole('button', { name: 'Plot the failure rate' }).click();
+    await page.getByRole('button', { name: /^Share of runs that violate/ }).click();
+    await region(page, 'Logs').waitFor();
+    await expect.poll(() => eventOf(page)).toBeGreaterThan(1);
+    expect(problems).toEqual([]);
   });
 });

@@ -4,10 +4,8 @@ import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { fixtures } from '../datadir/files.ts';
 import { logLine, sample } from '../serverlog/read.ts';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { SCANS } from './long-reasons.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { workbench } from './workbench.ts';
 
@@ -26,7 +24,7 @@ suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
   const { open, problems } = bench;
 
-  test('the incident report gives the verdict, quotes the logs, and opens a matching scenario', SCANS, async () => {
+  test('the incident report gives the verdict, quotes the logs, and opens a matching scenario', async () => {
     const page = await open('#incident');
     await page.getByRole('button', { name: 'Try an example' }).click();
     await page.getByRole('heading', { name: 'The leader, s3, froze for at least 12 seconds' }).waitFor();
@@ -58,29 +56,27 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('a dropped zoo.cfg or Compose file is checked', async () => {
-      const page = await open('#incident');
-      await page.getByRole('button', { name: 'Try an example' }).waitFor();
-      await drop(page, 'zoo.cfg', 'dataDir=/data\nclientPort=2181\nsnapcount=9\n');
-      await page.getByText('Starts', { exact: true }).waitFor();
-      await drop(page, 'compose.yaml', 'name: shop\nservices:\n  zk: { image: bitnami/zookeeper }\n');
-      await page.getByText('Refused: the image needs ALLOW_ANONYMOUS_LOGIN').waitFor();
-      expect(problems).toEqual([]);
-    });
+  test('a dropped zoo.cfg or Compose file is checked', { tags: ['full'] }, async () => {
+    const page = await open('#incident');
+    await page.getByRole('button', { name: 'Try an example' }).waitFor();
+    await drop(page, 'zoo.cfg', 'dataDir=/data\nclientPort=2181\nsnapcount=9\n');
+    await page.getByText('Starts', { exact: true }).waitFor();
+    await drop(page, 'compose.yaml', 'name: shop\nservices:\n  zk: { image: bitnami/zookeeper }\n');
+    await page.getByText('Refused: the image needs ALLOW_ANONYMOUS_LOGIN').waitFor();
+    expect(problems).toEqual([]);
+  });
 
-    test('a parent of dataDir and dataLogDir opens as one server, which can be simulated', async () => {
-      const page = await open('#incident');
-      const [chooser] = await Promise.all([
-        page.waitForEvent('filechooser'),
-        page.getByRole('button', { name: 'Choose a directory' }).click(),
-      ]);
-      await chooser.setFiles(`${fixtures}3.8.0-separate-logs`);
-      await page.getByText('replays 11 transactions through 2.2').waitFor();
-      expect(await accessibilityViolations(page, '.incident')).toEqual([]);
-      await page.getByRole('button', { name: 'Simulate from here' }).click();
-      await page.getByText('From data directories').first().waitFor();
-      expect(problems).toEqual([]);
-    });
+  test('a parent of dataDir and dataLogDir opens as one server, which can be simulated', { tags: ['full'] }, async () => {
+    const page = await open('#incident');
+    const [chooser] = await Promise.all([
+      page.waitForEvent('filechooser'),
+      page.getByRole('button', { name: 'Choose a directory' }).click(),
+    ]);
+    await chooser.setFiles(`${fixtures}3.8.0-separate-logs`);
+    await page.getByText('replays 11 transactions through 2.2').waitFor();
+    expect(await accessibilityViolations(page, '.incident')).toEqual([]);
+    await page.getByRole('button', { name: 'Simulate from here' }).click();
+    await page.getByText('From data directories').first().waitFor();
+    expect(problems).toEqual([]);
   });
 });

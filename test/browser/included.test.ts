@@ -8,10 +8,8 @@ import { pageCommand } from '../../src/cli/page.ts';
 import { GUIDE_TEXT } from '../../web/text/guide.ts';
 import { memoryTerminal } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { INTERACTS } from './long-reasons.ts';
 import { runCommand, saveScreenshot, workbench } from './workbench.ts';
 
 const FILES = {
@@ -55,68 +53,66 @@ const cardTitles = (page: Page): Promise<string[]> => page.locator('.course-card
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
 
-  inFullRun(() => {
-    test('Learn and the palette list them, and a step runs its own experiment', async () => {
-      const [page, url] = [await bench.blank(), await serveCourse(bench.outDir, writeFiles())];
-      await page.goto(`${url}#learn`);
-      await page.getByRole('heading', { name: GUIDE_TEXT.ownLabs }).scrollIntoViewIfNeeded();
-      await saveScreenshot(page, 'included');
-      await page.getByRole('link', { name: 'Count the ballots Pick a winner.' }).click();
-      await page.getByText('This handout is our own.').waitFor();
-      await runCommand(page, 'Warming up', /Lesson$/);
-      await page.getByText(/^With one seed, the "startup" time ranges from .+ \(servers=1\) to .+ \(servers=3\)/).waitFor();
-      await runCommand(page, 'ballots', /Count the ballots/);
-      await page.getByText('This handout is our own.').waitFor();
-    });
-
-    test("Learn, a lesson's end, Labs, and the recap follow an instructor's course", async () => {
-      const [page, url] = [await bench.blank(), await serveCourse(bench.outDir, COURSE)];
-      await page.goto(`${url}#learn`);
-      await page.getByText('0 of 4 lessons · 0 of 1 lab').waitFor();
-      expect((await cardTitles(page)).slice(1, 5)).toEqual([
-        'Who becomes the leader?',
-        'Why two out of three is enough',
-        'Reading your own writes',
-        'Week 2, a slow follower',
-      ]);
-      expect(await page.locator('.own-lessons, .course-opening, .course-others').count()).toBe(0);
-      expect(await link(page, 'Start lesson 1').getAttribute('href')).toBe('#s=lessons/04-who-gets-the-crown');
-      await saveScreenshot(page, 'own-course');
-
-      await page.getByRole('link', { name: /^Reading your own writes/ }).click();
-      await link(page, 'Lesson 3').waitFor();
-      await page.waitForFunction(() => {
-        if (document.querySelector('.lesson.is-challenge') !== null) return true;
-        document.querySelector<HTMLElement>('.lesson-actions > button:last-child')?.click();
-        return false;
-      });
-      // The challenge's solution has Bob's commands, so it gets the console without asking for it.
-      await page.locator('.zk-input').waitFor();
-      await saveScreenshot(page, 'own-challenge');
-      await page.waitForFunction(() => {
-        document.querySelector<HTMLElement>('.lesson-actions > button:last-child')?.click();
-        return document.querySelector('.lesson-actions a') !== null;
-      });
-      await page.getByRole('link', { name: /^Week 2, a slow follower/ }).waitFor();
-      expect(await link(page, GUIDE_TEXT.skipLab).getAttribute('href')).toBe('#s=lessons/08-bob-in-the-rain');
-      await saveScreenshot(page, 'own-lesson-end');
-
-      await link(page, 'Start lab 1').click();
-      await link(page, 'Skip to lesson 4').waitFor();
-      await link(page, 'Labs').click();
-      await page.waitForURL(/#labs$/);
-      await page.getByRole('heading', { name: 'Lab 1: Leader election and quorums' }).waitFor();
-      expect(await link(page, 'All labs').count()).toBe(0);
-      expect(await link(page, 'glossary').getAttribute('href')).toBe('#docs=glossary');
-      await saveScreenshot(page, 'own-course-lab');
-
-      await page.goto(`${url}#recap`);
-      await page.locator('.recap-sections').waitFor();
-      expect(await page.locator('.recap-sections a').allTextContents()).toEqual(['Lesson 2', 'Lesson 1', 'Lesson 4']);
-    });
+  test('Learn and the palette list them, and a step runs its own experiment', { tags: ['full'] }, async () => {
+    const [page, url] = [await bench.blank(), await serveCourse(bench.outDir, writeFiles())];
+    await page.goto(`${url}#learn`);
+    await page.getByRole('heading', { name: GUIDE_TEXT.ownLabs }).scrollIntoViewIfNeeded();
+    await saveScreenshot(page, 'included');
+    await page.getByRole('link', { name: 'Count the ballots Pick a winner.' }).click();
+    await page.getByText('This handout is our own.').waitFor();
+    await runCommand(page, 'Warming up', /Lesson$/);
+    await page.getByText(/^With one seed, the "startup" time ranges from .+ \(servers=1\) to .+ \(servers=3\)/).waitFor();
+    await runCommand(page, 'ballots', /Count the ballots/);
+    await page.getByText('This handout is our own.').waitFor();
   });
 
-  test("a scenario's end doesn't offer a lesson that the course leaves out", INTERACTS, async () => {
+  test("Learn, a lesson's end, Labs, and the recap follow an instructor's course", { tags: ['full'] }, async () => {
+    const [page, url] = [await bench.blank(), await serveCourse(bench.outDir, COURSE)];
+    await page.goto(`${url}#learn`);
+    await page.getByText('0 of 4 lessons · 0 of 1 lab').waitFor();
+    expect((await cardTitles(page)).slice(1, 5)).toEqual([
+      'Who becomes the leader?',
+      'Why two out of three is enough',
+      'Reading your own writes',
+      'Week 2, a slow follower',
+    ]);
+    expect(await page.locator('.own-lessons, .course-opening, .course-others').count()).toBe(0);
+    expect(await link(page, 'Start lesson 1').getAttribute('href')).toBe('#s=lessons/04-who-gets-the-crown');
+    await saveScreenshot(page, 'own-course');
+
+    await page.getByRole('link', { name: /^Reading your own writes/ }).click();
+    await link(page, 'Lesson 3').waitFor();
+    await page.waitForFunction(() => {
+      if (document.querySelector('.lesson.is-challenge') !== null) return true;
+      document.querySelector<HTMLElement>('.lesson-actions > button:last-child')?.click();
+      return false;
+    });
+    // The challenge's solution has Bob's commands, so it gets the console without asking for it.
+    await page.locator('.zk-input').waitFor();
+    await saveScreenshot(page, 'own-challenge');
+    await page.waitForFunction(() => {
+      document.querySelector<HTMLElement>('.lesson-actions > button:last-child')?.click();
+      return document.querySelector('.lesson-actions a') !== null;
+    });
+    await page.getByRole('link', { name: /^Week 2, a slow follower/ }).waitFor();
+    expect(await link(page, GUIDE_TEXT.skipLab).getAttribute('href')).toBe('#s=lessons/08-bob-in-the-rain');
+    await saveScreenshot(page, 'own-lesson-end');
+
+    await link(page, 'Start lab 1').click();
+    await link(page, 'Skip to lesson 4').waitFor();
+    await link(page, 'Labs').click();
+    await page.waitForURL(/#labs$/);
+    await page.getByRole('heading', { name: 'Lab 1: Leader election and quorums' }).waitFor();
+    expect(await link(page, 'All labs').count()).toBe(0);
+    expect(await link(page, 'glossary').getAttribute('href')).toBe('#docs=glossary');
+    await saveScreenshot(page, 'own-course-lab');
+
+    await page.goto(`${url}#recap`);
+    await page.locator('.recap-sections').waitFor();
+    expect(await page.locator('.recap-sections a').allTextContents()).toEqual(['Lesson 2', 'Lesson 1', 'Lesson 4']);
+  });
+
+  test("a scenario's end doesn't offer a lesson that the course leaves out", async () => {
     const [page, url] = [await bench.blank(), await serveCourse(bench.outDir, COURSE)];
     await page.goto(`${url}#s=basics/path-of-a-write`);
     await page.locator('.story-end .story-summary').click();
@@ -124,25 +120,23 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.getByRole('button', { name: 'How a write is committed' }).count()).toBe(0);
   });
 
-  inFullRun(() => {
-    test("a short course that the reader chooses stays chosen, beside the directory's material", async () => {
-      const [page, url] = [await bench.blank(), await serveCourse(bench.outDir, writeFiles())];
-      await page.goto(`${url}#learn`);
-      await link(page, 'ZooKeeper in one week').click();
-      await page.getByText('0 of 8 lessons · 0 of 1 lab').waitFor();
-      await page.getByRole('heading', { name: GUIDE_TEXT.own }).waitFor();
-      await saveScreenshot(page, 'one-week');
+  test("a short course that the reader chooses stays chosen, beside the directory's material", { tags: ['full'] }, async () => {
+    const [page, url] = [await bench.blank(), await serveCourse(bench.outDir, writeFiles())];
+    await page.goto(`${url}#learn`);
+    await link(page, 'ZooKeeper in one week').click();
+    await page.getByText('0 of 8 lessons · 0 of 1 lab').waitFor();
+    await page.getByRole('heading', { name: GUIDE_TEXT.own }).waitFor();
+    await saveScreenshot(page, 'one-week');
 
-      await link(page, 'Labs').click();
-      await page.locator('.labs-list').waitFor();
-      expect(await page.locator('.labs-list b').allTextContents()).toEqual(['0 Partitions and stale reads', '1 Count the ballots']);
-      expect(await page.locator('.labs-list small').last().textContent()).toBe('TypeScript');
-      await page.locator('.labs-list a').first().click();
-      await link(page, 'Skip to the recap').waitFor();
+    await link(page, 'Labs').click();
+    await page.locator('.labs-list').waitFor();
+    expect(await page.locator('.labs-list b').allTextContents()).toEqual(['0 Partitions and stale reads', '1 Count the ballots']);
+    expect(await page.locator('.labs-list small').last().textContent()).toBe('TypeScript');
+    await page.locator('.labs-list a').first().click();
+    await link(page, 'Skip to the recap').waitFor();
 
-      await link(page, 'Learn').click();
-      await link(page, 'How ZooKeeper works').click();
-      await page.getByText('0 of 23 lessons · 0 of 8 labs').waitFor();
-    });
+    await link(page, 'Learn').click();
+    await link(page, 'How ZooKeeper works').click();
+    await page.getByText('0 of 23 lessons · 0 of 8 labs').waitFor();
   });
 });

@@ -1,37 +1,33 @@
 // The Inspect tab, with a client's console.
 
 import { expect, test } from 'vitest';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { SCANS } from './long-reasons.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { atEvent, saveScreenshot, openPanel, workbench, showConsole } from './workbench.ts';
 
 suite('browser', findChromium(), (chromium) => {
   const { openAt, problems } = workbench(chromium);
 
-  inFullRun(() => {
-    test('an event links to its causes, and a server to its znodes', async () => {
-      const page = await openAt(460, 'failures/leader-crash');
-      await openPanel(page, 'Inspect');
-      const cause = page.getByRole('region', { name: 'Causes' }).getByRole('button').last();
-      const [event] = /\d+/.exec((await cause.getAttribute('title')) ?? '') ?? [];
-      await saveScreenshot(page, 'inspect-why');
-      await cause.click();
-      await atEvent(page, Number(event));
-      await page.getByRole('group', { name: 'What to inspect' }).getByRole('button', { name: 's1' }).click();
-      await page
-        .locator('.inspect-facts > div', { hasText: /^Znodes/ })
-        .getByRole('button')
-        .click();
-      await page.getByRole('group', { name: 'Details of /' }).getByRole('table').waitFor();
-      expect(await accessibilityViolations(page, '.znode-card')).toEqual([]);
-      expect(problems).toEqual([]);
-    });
+  test('an event links to its causes, and a server to its znodes', { tags: ['full'] }, async () => {
+    const page = await openAt(460, 'failures/leader-crash');
+    await openPanel(page, 'Inspect');
+    const cause = page.getByRole('region', { name: 'Causes' }).getByRole('button').last();
+    const [event] = /\d+/.exec((await cause.getAttribute('title')) ?? '') ?? [];
+    await saveScreenshot(page, 'inspect-why');
+    await cause.click();
+    await atEvent(page, Number(event));
+    await page.getByRole('group', { name: 'What to inspect' }).getByRole('button', { name: 's1' }).click();
+    await page
+      .locator('.inspect-facts > div', { hasText: /^Znodes/ })
+      .getByRole('button')
+      .click();
+    await page.getByRole('group', { name: 'Details of /' }).getByRole('table').waitFor();
+    expect(await accessibilityViolations(page, '.znode-card')).toEqual([]);
+    expect(problems).toEqual([]);
   });
 
-  test('the console completes a path, pauses at the reply, recalls the command, and reports errors', SCANS, async () => {
+  test('the console completes a path, pauses at the reply, recalls the command, and reports errors', async () => {
     const page = await openAt(900);
     await showConsole(page);
     const prompt = page.getByRole('textbox', { name: 'Command for alice' });

@@ -2,10 +2,9 @@
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { inFullRun, IS_FULL_RUN, sampleOf, sampleWhere } from '../support/sample.ts';
+import { IS_FULL_RUN, sampleOf, sampleWhere } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { INTERACTS, SCANS } from './long-reasons.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import {
   atEvent,
@@ -48,7 +47,7 @@ async function playAndPause(page: Page): Promise<void> {
 suite('browser', findChromium(), (chromium) => {
   const { openAt, problems } = workbench(chromium);
 
-  test('shortcuts step, select a server, open its menu, and reach the console', INTERACTS, async () => {
+  test('shortcuts step, select a server, open its menu, and reach the console', async () => {
     const page = await openAt(650);
     await server(page, 's3').waitFor();
     await page.keyboard.press('ArrowRight');
@@ -74,52 +73,50 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('keys control playback after a click, but a control reached by keyboard keeps its keys', async () => {
-      const page = await openAt(650);
-      await page.getByRole('button', { name: 'First steps' }).click();
-      await page.getByRole('menuitem', { name: 'Basics' }).click();
-      await page.getByRole('menuitem', { name: 'Electing a leader among three servers' }).click();
-      await titled(page, 'Electing a leader among three servers').waitFor();
-      await playAndPause(page);
-      await page.getByRole('slider', { name: 'Event' }).fill('20');
-      await atEvent(page, 20);
-      await openPanel(page, 'Inspect');
-      await page.keyboard.press('ArrowRight');
-      await atEvent(page, 21);
-      await page.getByRole('tabpanel', { name: 'Inspect' }).waitFor();
-      await showLanes(page);
-      await page.getByRole('button', { name: 'Step back' }).click();
-      await playAndPause(page);
-      await page.getByRole('slider', { name: 'Event' }).fill('20');
-      await atEvent(page, 20);
-      await page.keyboard.press('Tab');
-      await page.getByRole('button', { name: 'Step forward' }).press(' ');
-      await atEvent(page, 21);
-      expect(problems).toEqual([]);
-    });
-
-    test('each popup opens by its key, takes the focus, and closes with Escape', async () => {
-      const page = await openAt(650);
-      await showLanes(page);
-      await page.getByRole('button', { name: 'Run until' }).waitFor();
-      for (const [key, role] of [
-        ['o', 'menu'],
-        ['b', 'menu'],
-        ['.', 'dialog'],
-        ['?', 'dialog'],
-        ['Control+k', 'dialog'],
-      ] as const) {
-        await page.keyboard.press(key);
-        await page.getByRole(role).and(page.locator(':focus-within')).waitFor();
-        await page.keyboard.press('Escape');
-        await page.getByRole(role).waitFor({ state: 'detached' });
-      }
-      expect(problems).toEqual([]);
-    });
+  test('keys control playback after a click, but a control reached by keyboard keeps its keys', { tags: ['full'] }, async () => {
+    const page = await openAt(650);
+    await page.getByRole('button', { name: 'First steps' }).click();
+    await page.getByRole('menuitem', { name: 'Basics' }).click();
+    await page.getByRole('menuitem', { name: 'Electing a leader among three servers' }).click();
+    await titled(page, 'Electing a leader among three servers').waitFor();
+    await playAndPause(page);
+    await page.getByRole('slider', { name: 'Event' }).fill('20');
+    await atEvent(page, 20);
+    await openPanel(page, 'Inspect');
+    await page.keyboard.press('ArrowRight');
+    await atEvent(page, 21);
+    await page.getByRole('tabpanel', { name: 'Inspect' }).waitFor();
+    await showLanes(page);
+    await page.getByRole('button', { name: 'Step back' }).click();
+    await playAndPause(page);
+    await page.getByRole('slider', { name: 'Event' }).fill('20');
+    await atEvent(page, 20);
+    await page.keyboard.press('Tab');
+    await page.getByRole('button', { name: 'Step forward' }).press(' ');
+    await atEvent(page, 21);
+    expect(problems).toEqual([]);
   });
 
-  test('Tab reaches the header, the run bar, every pane, and the dividers', INTERACTS, async () => {
+  test('each popup opens by its key, takes the focus, and closes with Escape', { tags: ['full'] }, async () => {
+    const page = await openAt(650);
+    await showLanes(page);
+    await page.getByRole('button', { name: 'Run until' }).waitFor();
+    for (const [key, role] of [
+      ['o', 'menu'],
+      ['b', 'menu'],
+      ['.', 'dialog'],
+      ['?', 'dialog'],
+      ['Control+k', 'dialog'],
+    ] as const) {
+      await page.keyboard.press(key);
+      await page.getByRole(role).and(page.locator(':focus-within')).waitFor();
+      await page.keyboard.press('Escape');
+      await page.getByRole(role).waitFor({ state: 'detached' });
+    }
+    expect(problems).toEqual([]);
+  });
+
+  test('Tab reaches the header, the run bar, every pane, and the dividers', async () => {
     const page = await openAt(650);
     await server(page, 's1').waitFor();
     const names: string[] = [];
@@ -141,7 +138,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(wanted.filter((pattern) => !names.some((name) => pattern.test(name)))).toEqual([]);
   });
 
-  test.for(sampleOf(SCREENS, 1))('axe finds no problem in any tab or popup, light or dark: %s', SCANS, async ([, width, height]) => {
+  test.for(sampleOf(SCREENS, 1))('axe finds no problem in any tab or popup, light or dark: %s', async ([, width, height]) => {
     const page = await openAt(650, 'basics/first-steps', { viewport: { width, height }, reducedMotion: 'reduce' });
     const found: string[] = [];
     const check = async (where: string, part?: string): Promise<void> => {

@@ -2,11 +2,10 @@
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { everyNth, inFullRun } from '../support/sample.ts';
+import { everyNth } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { INTERACTS } from './long-reasons.ts';
 import { findCollisions } from './collisions.ts';
 import { dropText, runCommand, server, titled, workbench } from './workbench.ts';
 
@@ -57,49 +56,47 @@ const STEP_COUNTS = [
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt, problems } = workbench(chromium);
 
-  test.for(everyNth(STEP_COUNTS, 2, 1))('no step of %s has covered text or a message off its link', INTERACTS, async ([name, steps]) => {
+  test.for(everyNth(STEP_COUNTS, 2, 1))('no step of %s has covered text or a message off its link', async ([name, steps]) => {
     const page = await openAt(5, name, LAPTOP);
     await server(page, 's1').waitFor();
     expect(await collectCollisions(page, steps)).toEqual([]);
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('long names and JSON stay readable on five servers, and the picture names the znode', async () => {
-      const page = await openAt(5, undefined, LAPTOP);
-      await dropText(page, LONG_NAMES);
-      await titled(page, 'Long names').waitFor();
-      await page.locator('.scene').getByText('of-payments').first().waitFor();
-      expect(await collectCollisions(page, 12)).toEqual([]);
-    });
+  test('long names and JSON stay readable on five servers, and the picture names the znode', { tags: ['full'] }, async () => {
+    const page = await openAt(5, undefined, LAPTOP);
+    await dropText(page, LONG_NAMES);
+    await titled(page, 'Long names').waitFor();
+    await page.locator('.scene').getByText('of-payments').first().waitFor();
+    expect(await collectCollisions(page, 12)).toEqual([]);
+  });
 
-    test('an empty znode leaves its room to the path', async () => {
-      const page = await openAt(5, 'services/lock', LAPTOP);
-      await runCommand(page, '3s');
-      await page
-        .locator('.subject-znode', { hasText: /^\/lock\/b-0000000001\s*b’s session 1$/ })
-        .first()
-        .waitFor();
-    });
+  test('an empty znode leaves its room to the path', { tags: ['full'] }, async () => {
+    const page = await openAt(5, 'services/lock', LAPTOP);
+    await runCommand(page, '3s');
+    await page
+      .locator('.subject-znode', { hasText: /^\/lock\/b-0000000001\s*b’s session 1$/ })
+      .first()
+      .waitFor();
+  });
 
-    test('one parcel repairs an uncommitted value, and its menu reaches each packet', async () => {
-      const page = await open('#s=sync/old-leader-trunc', LAPTOP);
-      await page.locator('.story-hint').waitFor();
-      expect(await collectCollisions(page, 2)).toEqual([]);
-      const parcel = page.locator('.scene-message');
-      await expect.poll(() => parcel.allTextContents()).toEqual([expect.stringMatching(/TRUNC go back to 1\.3 red\s+then NEWLEADER/)]);
-      expect(await server(page, 's3').locator('[data-look=uncommitted]').textContent()).toMatch(/uncommitted.*blue/);
-      expect(await accessibilityViolations(page, '.scene')).toEqual([]);
+  test('one parcel repairs an uncommitted value, and its menu reaches each packet', { tags: ['full'] }, async () => {
+    const page = await open('#s=sync/old-leader-trunc', LAPTOP);
+    await page.locator('.story-hint').waitFor();
+    expect(await collectCollisions(page, 2)).toEqual([]);
+    const parcel = page.locator('.scene-message');
+    await expect.poll(() => parcel.allTextContents()).toEqual([expect.stringMatching(/TRUNC go back to 1\.3 red\s+then NEWLEADER/)]);
+    expect(await server(page, 's3').locator('[data-look=uncommitted]').textContent()).toMatch(/uncommitted.*blue/);
+    expect(await accessibilityViolations(page, '.scene')).toEqual([]);
 
-      await parcel.click();
-      for (const name of [/^All 2 packets/, /^2\. NEWLEADER/]) await page.getByRole('menuitem', { name }).press('Enter');
-      await page
-        .getByRole('menu', { name: /^2\. NEWLEADER/ })
-        .getByRole('menuitem', { name: /^Hold/ })
-        .press('Enter');
-      await page.getByRole('button', { name: /^Release: Held NEWLEADER/ }).waitFor();
-      expect(problems).toEqual([]);
-    });
+    await parcel.click();
+    for (const name of [/^All 2 packets/, /^2\. NEWLEADER/]) await page.getByRole('menuitem', { name }).press('Enter');
+    await page
+      .getByRole('menu', { name: /^2\. NEWLEADER/ })
+      .getByRole('menuitem', { name: /^Hold/ })
+      .press('Enter');
+    await page.getByRole('button', { name: /^Release: Held NEWLEADER/ }).waitFor();
+    expect(problems).toEqual([]);
   });
 
   test('the clock says that it’s computing while the simulation doesn’t answer', async () => {

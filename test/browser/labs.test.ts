@@ -5,10 +5,8 @@ import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { STARTER } from '../lab/repair/fixes.ts';
 import { solutionOf } from '../lab/solutions.ts';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { COMPUTES, EDITS } from './long-reasons.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { openPanel, saveScreenshot, region, workbench } from './workbench.ts';
 
@@ -42,49 +40,47 @@ async function run(page: Page, scenario: string): Promise<void> {
 suite('browser', findChromium(), (chromium) => {
   const { open, problems } = workbench(chromium);
 
-  inFullRun(() => {
-    test('lab 1 can be tried, inspected, finished, and saved', async () => {
-      const page = await open('#labs=vote');
-      const verdict = page.getByRole('region', { name: 'Results' });
-      await page.getByRole('button', { name: 'Grade' }).click();
-      await verdict
-        .getByText(/Your voteBeats preferred s3/)
-        .first()
-        .waitFor();
-      await page.getByRole('heading', { name: 'Your task', level: 2 }).waitFor();
-      await saveScreenshot(page, 'labs');
-      expect(await accessibilityViolations(page)).toEqual([]);
-      await verdict.getByRole('button', { name: 'Open the failing run' }).first().click();
-      await page.getByText('This is where the run goes wrong').waitFor();
-      await page.getByText('Your code', { exact: true }).waitFor();
-      await page.waitForURL(/[#&]s=/);
-      await saveScreenshot(page, 'labs-run');
-      await page.getByRole('link', { name: 'Back to the lab' }).click();
-      expect(await page.getByText(/Compare three fields/).count()).toBe(0);
-      await page.getByRole('button', { name: 'Show hint 1 of 3' }).click();
-      await page.getByRole('button', { name: 'Show hint 2 of 3' }).click();
-      await page.getByText(/Compare three fields/).waitFor();
-      expect(await page.getByText(/Compare the epoch, then/).count()).toBe(0);
-      const program = page.getByRole('textbox', { name: 'Your program' });
-      await program.click();
-      await program.press('ControlOrMeta+a');
-      await page.keyboard.insertText(solutionOf('vote'));
-      await program.press('ControlOrMeta+Enter');
-      await verdict.getByText('100 of 100 points').waitFor();
-      await page.getByRole('button', { name: 'Start over' }).click();
-      await page.getByRole('button', { name: 'Undo Start over' }).waitFor();
-      await program.press('ControlOrMeta+z');
-      await page.getByRole('button', { name: 'Start over', exact: true }).click();
-      await page.reload();
-      await page.getByRole('button', { name: 'Undo Start over' }).click();
-      const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save', exact: true }).click()]);
-      expect(saved.suggestedFilename()).toBe('vote.ts');
-      expect(readFileSync(await saved.path(), 'utf8')).toBe(solutionOf('vote'));
-      expect(problems).toEqual([]);
-    });
+  test('lab 1 can be tried, inspected, finished, and saved', { tags: ['full'] }, async () => {
+    const page = await open('#labs=vote');
+    const verdict = page.getByRole('region', { name: 'Results' });
+    await page.getByRole('button', { name: 'Grade' }).click();
+    await verdict
+      .getByText(/Your voteBeats preferred s3/)
+      .first()
+      .waitFor();
+    await page.getByRole('heading', { name: 'Your task', level: 2 }).waitFor();
+    await saveScreenshot(page, 'labs');
+    expect(await accessibilityViolations(page)).toEqual([]);
+    await verdict.getByRole('button', { name: 'Open the failing run' }).first().click();
+    await page.getByText('This is where the run goes wrong').waitFor();
+    await page.getByText('Your code', { exact: true }).waitFor();
+    await page.waitForURL(/[#&]s=/);
+    await saveScreenshot(page, 'labs-run');
+    await page.getByRole('link', { name: 'Back to the lab' }).click();
+    expect(await page.getByText(/Compare three fields/).count()).toBe(0);
+    await page.getByRole('button', { name: 'Show hint 1 of 3' }).click();
+    await page.getByRole('button', { name: 'Show hint 2 of 3' }).click();
+    await page.getByText(/Compare three fields/).waitFor();
+    expect(await page.getByText(/Compare the epoch, then/).count()).toBe(0);
+    const program = page.getByRole('textbox', { name: 'Your program' });
+    await program.click();
+    await program.press('ControlOrMeta+a');
+    await page.keyboard.insertText(solutionOf('vote'));
+    await program.press('ControlOrMeta+Enter');
+    await verdict.getByText('100 of 100 points').waitFor();
+    await page.getByRole('button', { name: 'Start over' }).click();
+    await page.getByRole('button', { name: 'Undo Start over' }).waitFor();
+    await program.press('ControlOrMeta+z');
+    await page.getByRole('button', { name: 'Start over', exact: true }).click();
+    await page.reload();
+    await page.getByRole('button', { name: 'Undo Start over' }).click();
+    const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save', exact: true }).click()]);
+    expect(saved.suggestedFilename()).toBe('vote.ts');
+    expect(readFileSync(await saved.path(), 'utf8')).toBe(solutionOf('vote'));
+    expect(problems).toEqual([]);
   });
 
-  test('lab 7: the narration and the trace show that the starter code never replies', COMPUTES, async () => {
+  test('lab 7: the narration and the trace show that the starter code never replies', async () => {
     const page = await open('#labs=log');
     await page.getByRole('button', { name: 'All steps' }).click();
     await page.getByRole('menuitem', { name: 'Step 1' }).click();
@@ -109,8 +105,10 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('lab 7 runs live: a crash of the leader loses a write, the reply leads to its line, and the fix survives the same faults', async () => {
+  test(
+    'lab 7 runs live: a crash of the leader loses a write, the reply leads to its line, and the fix survives the same faults',
+    { tags: ['full'] },
+    async () => {
       const page = await open('#labs=log', { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' });
       const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
       const program = page.getByRole('textbox', { name: 'Your program' });
@@ -148,77 +146,77 @@ suite('browser', findChromium(), (chromium) => {
       await clickMessage(page);
       await expect.poll(() => page.locator('.cm-waiting').allTextContents()).toEqual([expect.stringContaining('send(')]);
       expect(problems).toEqual([]);
-    });
+    },
+  );
 
-    test("lab 5: an edit in the workbench reaches the lab, and the page warns if it can't be stored", async () => {
-      const page = await open('#labs=repair', { reducedMotion: 'reduce' });
-      await run(page, 'public-1');
-      await page.waitForURL(/[#&]s=/);
-      await openPanel(page, 'Code');
-      await page.evaluate(() => Object.defineProperty(window, 'localStorage', { value: null }) && undefined);
-      await page.getByRole('textbox', { name: "The application's code" }).press('ControlOrMeta+Home');
-      await page.keyboard.insertText('// my fix\n');
-      await page.getByRole('button', { name: 'Replay with my changes' }).waitFor();
-      await page.goBack();
-      await page.getByText('This browser blocks storage').waitFor();
-      await page.getByText('// my fix').waitFor();
-      const prompt = page.waitForEvent('dialog').then(async (dialog) => (await dialog.accept(), dialog.type()));
-      await page.reload();
-      expect(await prompt).toBe('beforeunload');
-    });
-
-    test("lab 5: the last prints stand with the failure, and a Stat's fields complete", async () => {
-      const page = await open('#labs=repair');
-      const program = page.getByRole('textbox', { name: 'Your program' });
-      await program.press('ControlOrMeta+a');
-      await page.keyboard.insertText(STARTER.replace("zk.report({ role: 'booking' });", "console.log('BOOKING', job); $&"));
-      await program.press('ControlOrMeta+Enter');
-      await page.locator('.first-mistake pre', { hasText: /repair\.ts:\d+: BOOKING/ }).waitFor();
-      await saveScreenshot(page, 'labs-prints');
-
-      await program.press('ControlOrMeta+End');
-      await page.keyboard.insertText('stat.');
-      await program.press('Control+Space');
-      await page.getByRole('option', { name: 'numChildren' }).waitFor();
-      expect(await page.getByRole('option', { name: /^string/ }).count()).toBe(0);
-      expect(problems).toEqual([]);
-    });
-
-    test("an instructor's lab opens from data in the page, and shows what the failing call printed", async () => {
-      const page = await open('#learn');
-      await page.reload();
-      const files = {
-        'lab.yaml': 'id: quorum\ntitle: Count to two\nexports: [containsQuorum]\nservers: []',
-        'handout.md': 'Count **servers**. <script>x</script>',
-        'starter.ts': "export function containsQuorum() { console.log('counting'); return false; }",
-        'public-1.yaml': 'name: a\nscript:\n  - until: all serving\n    within: 2s',
-      };
-      await page.evaluate(
-        (json) => {
-          document.head.append(
-            Object.assign(document.createElement('script'), { type: 'application/json', id: 'zablab-labs', textContent: json }),
-          );
-          location.hash = '#labs=mine';
-        },
-        JSON.stringify({ mine: files, broken: {}, exam: { 'lab.yaml': 'extends: vote' } }),
-      );
-      await page.getByText('Count servers. <script>x</script>').waitFor();
-      await page.getByText(/broken\/lab.yaml: this file is missing/).waitFor();
-      await page.getByRole('button', { name: 'Grade' }).click();
-      await page.getByText(/^All tests/).click();
-      await page.getByText('0 of 60 practice runs passed').waitFor();
-      await page
-        .getByText(/Your code printed:\s+counting/)
-        .first()
-        .waitFor();
-      await page.getByRole('link', { name: 'All labs' }).click();
-      await page.getByRole('link', { name: 'Leader election and quorums (exam)' }).waitFor();
-      await page.reload();
-      expect(problems).toEqual([]);
-    });
+  test("lab 5: an edit in the workbench reaches the lab, and the page warns if it can't be stored", { tags: ['full'] }, async () => {
+    const page = await open('#labs=repair', { reducedMotion: 'reduce' });
+    await run(page, 'public-1');
+    await page.waitForURL(/[#&]s=/);
+    await openPanel(page, 'Code');
+    await page.evaluate(() => Object.defineProperty(window, 'localStorage', { value: null }) && undefined);
+    await page.getByRole('textbox', { name: "The application's code" }).press('ControlOrMeta+Home');
+    await page.keyboard.insertText('// my fix\n');
+    await page.getByRole('button', { name: 'Replay with my changes' }).waitFor();
+    await page.goBack();
+    await page.getByText('This browser blocks storage').waitFor();
+    await page.getByText('// my fix').waitFor();
+    const prompt = page.waitForEvent('dialog').then(async (dialog) => (await dialog.accept(), dialog.type()));
+    await page.reload();
+    expect(await prompt).toBe('beforeunload');
   });
 
-  test('lab 6: a bug runs, and an invalid script is reported', EDITS, async () => {
+  test("lab 5: the last prints stand with the failure, and a Stat's fields complete", { tags: ['full'] }, async () => {
+    const page = await open('#labs=repair');
+    const program = page.getByRole('textbox', { name: 'Your program' });
+    await program.press('ControlOrMeta+a');
+    await page.keyboard.insertText(STARTER.replace("zk.report({ role: 'booking' });", "console.log('BOOKING', job); $&"));
+    await program.press('ControlOrMeta+Enter');
+    await page.locator('.first-mistake pre', { hasText: /repair\.ts:\d+: BOOKING/ }).waitFor();
+    await saveScreenshot(page, 'labs-prints');
+
+    await program.press('ControlOrMeta+End');
+    await page.keyboard.insertText('stat.');
+    await program.press('Control+Space');
+    await page.getByRole('option', { name: 'numChildren' }).waitFor();
+    expect(await page.getByRole('option', { name: /^string/ }).count()).toBe(0);
+    expect(problems).toEqual([]);
+  });
+
+  test("an instructor's lab opens from data in the page, and shows what the failing call printed", { tags: ['full'] }, async () => {
+    const page = await open('#learn');
+    await page.reload();
+    const files = {
+      'lab.yaml': 'id: quorum\ntitle: Count to two\nexports: [containsQuorum]\nservers: []',
+      'handout.md': 'Count **servers**. <script>x</script>',
+      'starter.ts': "export function containsQuorum() { console.log('counting'); return false; }",
+      'public-1.yaml': 'name: a\nscript:\n  - until: all serving\n    within: 2s',
+    };
+    await page.evaluate(
+      (json) => {
+        document.head.append(
+          Object.assign(document.createElement('script'), { type: 'application/json', id: 'zablab-labs', textContent: json }),
+        );
+        location.hash = '#labs=mine';
+      },
+      JSON.stringify({ mine: files, broken: {}, exam: { 'lab.yaml': 'extends: vote' } }),
+    );
+    await page.getByText('Count servers. <script>x</script>').waitFor();
+    await page.getByText(/broken\/lab.yaml: this file is missing/).waitFor();
+    await page.getByRole('button', { name: 'Grade' }).click();
+    await page.getByText(/^All tests/).click();
+    await page.getByText('0 of 60 practice runs passed').waitFor();
+    await page
+      .getByText(/Your code printed:\s+counting/)
+      .first()
+      .waitFor();
+    await page.getByRole('link', { name: 'All labs' }).click();
+    await page.getByRole('link', { name: 'Leader election and quorums (exam)' }).waitFor();
+    await page.reload();
+    expect(problems).toEqual([]);
+  });
+
+  test('lab 6: a bug runs, and an invalid script is reported', async () => {
     const page = await open('#labs=find');
     await run(page, 'bug-2');
     await returnFromRun(page);

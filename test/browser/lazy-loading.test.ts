@@ -5,7 +5,6 @@ import { expect, test } from 'vitest';
 import { DEFAULT_ADDRESS } from '../../web/store/route.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { INTERACTS, RELOADS } from './long-reasons.ts';
 import { chooseScenario, delayRequests, openPanel, titled, workbench } from './workbench.ts';
 
 suite('browser', findChromium(), (chromium) => {
@@ -19,7 +18,7 @@ suite('browser', findChromium(), (chromium) => {
     return { page, release };
   }
 
-  test('a link that is still loading is dropped when the user chooses another scenario', RELOADS, async () => {
+  test('a link that is still loading is dropped when the user chooses another scenario', async () => {
     const { page, release } = await openWithout('**/open-link-*.js', '#s=failures/leader-crash&seed=1&e=300');
     await page.locator('.page').waitFor();
     await chooseScenario(page, 'first steps');
@@ -32,7 +31,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await name.count()).toBe(1);
   });
 
-  test('a link that is waiting for the library is dropped when the user starts an application', RELOADS, async () => {
+  test('a link that is waiting for the library is dropped when the user starts an application', async () => {
     const { page, release } = await openWithout('**/scenario-files-*.js', '#s=failures/leader-crash&seed=1&e=300');
     await page.locator('.run-title').click();
     await page.getByRole('menuitem', { name: /New application/ }).click();
@@ -46,7 +45,7 @@ suite('browser', findChromium(), (chromium) => {
   test.for([
     ['another panel', 'Story'],
     ['the open panel', 'Inspect'],
-  ] as const)('%s stays selected if the user selected it while a scenario was loading', RELOADS, async ([, before]) => {
+  ] as const)('%s stays selected if the user selected it while a scenario was loading', async ([, before]) => {
     // The page writes the old address with the first file. The worker needs the second one to open any scenario except the default one.
     const { page, release } = await openWithout('**/{fragment,recording-file}-*.js', DEFAULT_ADDRESS);
     await page.locator('.page[data-phase=ready]').waitFor();
@@ -59,7 +58,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.getByRole('tab', { name: 'Inspect' }).getAttribute('aria-selected')).toBe('true');
   });
 
-  test('a pane says that it is loading', RELOADS, async () => {
+  test('a pane says that it is loading', async () => {
     const { page, release } = await openWithout('**/InspectPane-*.js', DEFAULT_ADDRESS);
     await openPanel(page, 'Inspect');
     await page.locator('[data-pane=inspect]').getByText('Loading…').waitFor();
@@ -67,7 +66,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.inspector').waitFor();
   });
 
-  test("a field that renders late doesn't steal the focus", INTERACTS, async () => {
+  test("a field that renders late doesn't steal the focus", async () => {
     const page = await bench.openAt(1);
     await openPanel(page, 'Inspect');
     // The prompt takes the focus in a later animation frame.

@@ -3,10 +3,8 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { GUIDE_TEXT } from '../../web/text/guide.ts';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { RELOADS } from './long-reasons.ts';
 import { atEvent, cursorOf, eventOf, region, skipStills, workbench } from './workbench.ts';
 
 const FIRST = '#s=lessons/01-the-machine-in-both-pairs&seed=1';
@@ -18,23 +16,21 @@ const press = (page: Page, name: string): Promise<void> => lesson(page).getByRol
 suite('browser', findChromium(), (chromium) => {
   const { open, problems } = workbench(chromium);
 
-  inFullRun(() => {
-    test('a lesson resumes from its link after a reload and when embedded', async () => {
-      const page = await open(FIRST, { reducedMotion: 'reduce' });
-      await skipStills(page);
-      for (const name of [GUIDE_TEXT.next, 'There is no note']) await press(page, name);
+  test('a lesson resumes from its link after a reload and when embedded', { tags: ['full'] }, async () => {
+    const page = await open(FIRST, { reducedMotion: 'reduce' });
+    await skipStills(page);
+    for (const name of [GUIDE_TEXT.next, 'There is no note']) await press(page, name);
+    await lesson(page).getByText(GUIDE_TEXT.wrong).waitFor();
+    await page.waitForFunction(() => location.hash.includes('lesson=over'));
+    const [{ hash, origin }, event] = [new URL(page.url()), await eventOf(page)];
+    for (const reopen of [() => page.reload(), () => page.goto(`${origin}/?embed=stage,timeline${hash}`)]) {
+      await reopen();
       await lesson(page).getByText(GUIDE_TEXT.wrong).waitFor();
-      await page.waitForFunction(() => location.hash.includes('lesson=over'));
-      const [{ hash, origin }, event] = [new URL(page.url()), await eventOf(page)];
-      for (const reopen of [() => page.reload(), () => page.goto(`${origin}/?embed=stage,timeline${hash}`)]) {
-        await reopen();
-        await lesson(page).getByText(GUIDE_TEXT.wrong).waitFor();
-        expect(await eventOf(page)).toBe(event);
-      }
-      await press(page, GUIDE_TEXT.back);
-      await atStep(page, 1);
-      expect(problems).toEqual([]);
-    });
+      expect(await eventOf(page)).toBe(event);
+    }
+    await press(page, GUIDE_TEXT.back);
+    await atStep(page, 1);
+    expect(problems).toEqual([]);
   });
 
   test('a link to the longest checklist shows the whole clock on a short screen', async () => {
@@ -51,7 +47,7 @@ suite('browser', findChromium(), (chromium) => {
   test.for([
     ['07-lightning', 'The storm isn’t over.'],
     ['12-the-day-they-forgot', 'The fix: save the log first.'],
-  ] as const)('Back after a reload in the challenge of %s shows the run of the step before', RELOADS, async ([name, heading]) => {
+  ] as const)('Back after a reload in the challenge of %s shows the run of the step before', async ([name, heading]) => {
     const page = await open(`#s=lessons/${name}&seed=1&lesson=6`, { reducedMotion: 'reduce' });
     const goBack = async (): Promise<unknown> => {
       await page.waitForFunction(() => /lesson=told-0(\.-?\d+){9}(&|$)/.test(location.hash));

@@ -2,11 +2,9 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { COMPUTES, PLAYS, SCANS } from './long-reasons.ts';
 import { chooseAction } from './ensemble.ts';
 import {
   chooseCardAction,
@@ -55,57 +53,55 @@ const cutRows = (page: Page): Promise<number> =>
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt, problems } = workbench(chromium);
 
-  inFullRun(() => {
-    test('isolating the leader drains a timeout, elects a leader in steps, and ends with a card', async () => {
-      const page = await openAt(BEFORE_A_WRITE, 'basics/live-ensemble', WIDE);
-      await expect.poll(() => confirmedWrites(page)).toBeGreaterThan(4);
-      const tabs = (): Promise<string[]> => page.locator('.pane-side').getByRole('tab').allTextContents();
-      const before = await tabs();
-      await button(page, 'Isolate the leader').click();
-      await page.locator('[aria-current=step]').getByText('You isolated s3').waitFor();
-      await caption(page, /^The run is paused/).waitFor();
-      await play(page);
-      await caption(page, /^Writes are stuck\. s1 and s2 will give up on s3 in/).waitFor();
-      await expect.poll(() => page.locator('.countdown', { hasText: 'syncLimit' }).count()).toBe(3);
-      await glimpse(page, 'main', 'Slow motion, step 2 of 6');
-      expect(await tabs()).toEqual(before);
-      const card = region(page, 'Result');
-      await card.waitFor();
-      expect(await card.getByRole('heading').textContent()).toMatch(
-        /^You isolated s3\. No write was possible for [\d.]+ s\. s2 took over\. No confirmed write was lost\.$/,
-      );
-      await card.getByRole('button', { name: 'Why?' }).click();
-      await storyRows(page).getByText('is now the leader of epoch 2').waitFor();
+  test('isolating the leader drains a timeout, elects a leader in steps, and ends with a card', { tags: ['full'] }, async () => {
+    const page = await openAt(BEFORE_A_WRITE, 'basics/live-ensemble', WIDE);
+    await expect.poll(() => confirmedWrites(page)).toBeGreaterThan(4);
+    const tabs = (): Promise<string[]> => page.locator('.pane-side').getByRole('tab').allTextContents();
+    const before = await tabs();
+    await button(page, 'Isolate the leader').click();
+    await page.locator('[aria-current=step]').getByText('You isolated s3').waitFor();
+    await caption(page, /^The run is paused/).waitFor();
+    await play(page);
+    await caption(page, /^Writes are stuck\. s1 and s2 will give up on s3 in/).waitFor();
+    await expect.poll(() => page.locator('.countdown', { hasText: 'syncLimit' }).count()).toBe(3);
+    await glimpse(page, 'main', 'Slow motion, step 2 of 6');
+    expect(await tabs()).toEqual(before);
+    const card = region(page, 'Result');
+    await card.waitFor();
+    expect(await card.getByRole('heading').textContent()).toMatch(
+      /^You isolated s3\. No write was possible for [\d.]+ s\. s2 took over\. No confirmed write was lost\.$/,
+    );
+    await card.getByRole('button', { name: 'Why?' }).click();
+    await storyRows(page).getByText('is now the leader of epoch 2').waitFor();
 
-      await button(page, 'Pause').click();
-      await showEvents(page);
-      await card.waitFor({ state: 'detached' });
-      await expect.poll(() => cutRows(page)).toBe(0);
-      await button(page, 'Show the events in this row').last().click();
-      await page.locator('.event-members').getByText(/→ ok/).first().waitFor();
-      expect(await accessibilityViolations(page)).toEqual([]);
-      await page.waitForFunction(() => /&e=\d+/.test(location.hash));
-      const linked = await open(new URL(page.url()).hash, { viewport: { width: 390, height: 844 } });
-      // On a phone, the result arrives as one row, and leaves the picture in view.
-      await linked.locator('.result-row').waitFor();
-      expect(await region(linked, 'Result').count()).toBe(0);
-      await linked.locator('.result-row').click();
-      await region(linked, 'Result').waitFor();
-      expect(await cursorOf(linked)).toEqual(await cursorOf(page));
-      await linked.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
-      await expect.poll(() => accessibilityViolations(linked)).toEqual([]);
-      await runCommand(linked, 'maximize metrics');
-      await region(linked, 'Result').waitFor({ state: 'detached' });
+    await button(page, 'Pause').click();
+    await showEvents(page);
+    await card.waitFor({ state: 'detached' });
+    await expect.poll(() => cutRows(page)).toBe(0);
+    await button(page, 'Show the events in this row').last().click();
+    await page.locator('.event-members').getByText(/→ ok/).first().waitFor();
+    expect(await accessibilityViolations(page)).toEqual([]);
+    await page.waitForFunction(() => /&e=\d+/.test(location.hash));
+    const linked = await open(new URL(page.url()).hash, { viewport: { width: 390, height: 844 } });
+    // On a phone, the result arrives as one row, and leaves the picture in view.
+    await linked.locator('.result-row').waitFor();
+    expect(await region(linked, 'Result').count()).toBe(0);
+    await linked.locator('.result-row').click();
+    await region(linked, 'Result').waitFor();
+    expect(await cursorOf(linked)).toEqual(await cursorOf(page));
+    await linked.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
+    await expect.poll(() => accessibilityViolations(linked)).toEqual([]);
+    await runCommand(linked, 'maximize metrics');
+    await region(linked, 'Result').waitFor({ state: 'detached' });
 
-      await page.locator('.result-row').click();
-      await chooseCardAction(page, 'Undo');
-      await server(page, 's3', 'Leader').waitFor();
-      await card.waitFor({ state: 'detached' });
-      expect(problems).toEqual([]);
-    });
+    await page.locator('.result-row').click();
+    await chooseCardAction(page, 'Undo');
+    await server(page, 's3', 'Leader').waitFor();
+    await card.waitFor({ state: 'detached' });
+    expect(problems).toEqual([]);
   });
 
-  test('Why? clears the faults that made no difference, and opens a replay in Compare', COMPUTES, async () => {
+  test('Why? clears the faults that made no difference, and opens a replay in Compare', async () => {
     const lines = [{ clock: { server: 's1', speed: '110%' } }, { kill: 's1' }, { kill: 's2' }];
     const session = openAtFault();
     for (const line of lines) {
@@ -129,94 +125,86 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test("on a laptop, the card's buttons are in sight, and carry the run onward", async () => {
-      const page = await openAt(BEFORE_A_WRITE, 'basics/live-ensemble', { viewport: { width: 1366, height: 650 } });
-      await button(page, 'Kill the leader').click();
-      await server(page, 's3', 'Down').waitFor();
-      await runCommand(page, '60s');
-      await button(page, 'Try another tickTime').waitFor();
-      const hidden = await page.locator('.result-actions button').evaluateAll((all) =>
-        all.flatMap((each) => {
-          const { x, bottom, width } = each.getBoundingClientRect();
-          return each.contains(document.elementFromPoint(x + width / 2, bottom - 2)) ? [] : each.textContent;
-        }),
-      );
-      expect(hidden).toEqual([]);
-      await button(page, 'Why?').click();
-      await storyRows(page).getByText('first answer').waitFor();
-      await storyRows(page)
-        .getByRole('treeitem', { name: /^Discovery/ })
-        .waitFor();
-      const [file] = await Promise.all([page.waitForEvent('download'), chooseCardAction(page, 'Save as a test')]);
-      expect(file.suggestedFilename()).toBe('live-ensemble-test.yaml');
-      await chooseCardAction(page, 'Hunt from here');
-      await page.getByText(/expect this hunt to find nothing/).waitFor();
-      expect(await page.getByRole('radio', { name: /^Continue it/ }).isChecked()).toBe(true);
-      expect(await page.locator('.notice').count()).toBe(0);
-      await button(page, 'Stop').click();
-      await page.goBack();
-      await button(page, 'Try another tickTime').click();
-      await page.getByRole('heading', { name: /what if “tickTime”/ }).waitFor();
-      await page
-        .getByText(/where “traffic outage” was/)
-        .first()
-        .waitFor();
-      expect(problems).toEqual([]);
-    });
+  test("on a laptop, the card's buttons are in sight, and carry the run onward", { tags: ['full'] }, async () => {
+    const page = await openAt(BEFORE_A_WRITE, 'basics/live-ensemble', { viewport: { width: 1366, height: 650 } });
+    await button(page, 'Kill the leader').click();
+    await server(page, 's3', 'Down').waitFor();
+    await runCommand(page, '60s');
+    await button(page, 'Try another tickTime').waitFor();
+    const hidden = await page.locator('.result-actions button').evaluateAll((all) =>
+      all.flatMap((each) => {
+        const { x, bottom, width } = each.getBoundingClientRect();
+        return each.contains(document.elementFromPoint(x + width / 2, bottom - 2)) ? [] : each.textContent;
+      }),
+    );
+    expect(hidden).toEqual([]);
+    await button(page, 'Why?').click();
+    await storyRows(page).getByText('first answer').waitFor();
+    await storyRows(page)
+      .getByRole('treeitem', { name: /^Discovery/ })
+      .waitFor();
+    const [file] = await Promise.all([page.waitForEvent('download'), chooseCardAction(page, 'Save as a test')]);
+    expect(file.suggestedFilename()).toBe('live-ensemble-test.yaml');
+    await chooseCardAction(page, 'Hunt from here');
+    await page.getByText(/expect this hunt to find nothing/).waitFor();
+    expect(await page.getByRole('radio', { name: /^Continue it/ }).isChecked()).toBe(true);
+    expect(await page.locator('.notice').count()).toBe(0);
+    await button(page, 'Stop').click();
+    await page.goBack();
+    await button(page, 'Try another tickTime').click();
+    await page.getByRole('heading', { name: /what if “tickTime”/ }).waitFor();
+    await page
+      .getByText(/where “traffic outage” was/)
+      .first()
+      .waitFor();
+    expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('under heavy traffic, the scoreboard, the znodes, and the logs show the same instant', SCANS, async () => {
-      const page = await open(LIVE, WIDE);
-      await button(page, /^Traffic/).click();
-      await page.getByRole('radio', { name: '10', exact: true }).click();
-      expect(await accessibilityViolations(page, '.ui-pop')).toEqual([]);
-      await page.keyboard.press('Escape');
-      await region(page, 'Znodes').getByRole('tree').waitFor();
-      const frames = await page.evaluate(async () => {
-        const seen = new Map<string, number[]>();
-        const textOf = (selector: string): string => document.querySelector(selector)?.textContent ?? '';
-        while (seen.size < 12) {
-          await new Promise((resolve) => requestAnimationFrame(resolve));
-          const values = [...textOf('[data-pane=znodes] [role=tree]').matchAll(/(?:alice|bob)\D*?(\d+)/g)].map(([, value]) =>
-            Number(value),
-          );
-          seen.set(`${textOf('[data-score=confirmed] b')} ${values.join()}`, [Number(textOf('[data-score=confirmed] b')), ...values]);
-        }
-        return [...seen.values()];
-      });
-      // Each write adds one to a value, after two creates. A write may be applied a moment before its reply arrives.
-      expect(frames.filter(([confirmed = 0, alice = NaN, bob = NaN]) => !(Math.abs(alice + bob + 2 - confirmed) <= 1))).toEqual([]);
+  test('under heavy traffic, the scoreboard, the znodes, and the logs show the same instant', { tags: ['full'] }, async () => {
+    const page = await open(LIVE, WIDE);
+    await button(page, /^Traffic/).click();
+    await page.getByRole('radio', { name: '10', exact: true }).click();
+    expect(await accessibilityViolations(page, '.ui-pop')).toEqual([]);
+    await page.keyboard.press('Escape');
+    await region(page, 'Znodes').getByRole('tree').waitFor();
+    const frames = await page.evaluate(async () => {
+      const seen = new Map<string, number[]>();
+      const textOf = (selector: string): string => document.querySelector(selector)?.textContent ?? '';
+      while (seen.size < 12) {
+        await new Promise((resolve) => requestAnimationFrame(resolve));
+        const values = [...textOf('[data-pane=znodes] [role=tree]').matchAll(/(?:alice|bob)\D*?(\d+)/g)].map(([, value]) => Number(value));
+        seen.set(`${textOf('[data-score=confirmed] b')} ${values.join()}`, [Number(textOf('[data-score=confirmed] b')), ...values]);
+      }
+      return [...seen.values()];
     });
+    // Each write adds one to a value, after two creates. A write may be applied a moment before its reply arrives.
+    expect(frames.filter(([confirmed = 0, alice = NaN, bob = NaN]) => !(Math.abs(alice + bob + 2 - confirmed) <= 1))).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('a client writes in steps by mouse, another one joins, and a mark leads to its request', async () => {
-      const page = await open(LIVE, WIDE);
-      await chooseAction(page, 'bob', /^Write/);
-      await caption(page, /proposes \w+’s write as transaction/).waitFor();
-      await button(page, /^Traffic/).click();
-      await button(page, 'Add a client').click();
-      await page.keyboard.press('Escape');
-      await button(page, 'Traffic: 3 writes/s').waitFor();
-      await region(page, 'Znodes').getByText('carol').first().waitFor();
-      await button(page, /^Traffic/).click();
-      await button(page, 'Remove a client').click();
-      await page.keyboard.press('Escape');
-      await node(page, /^carol /).waitFor({ state: 'detached' });
-      await showLanes(page);
-      await button(page, 'Pause').click();
-      const marks = page.locator('.lanes-requests [data-outcome=confirmed]:not([data-read])');
-      const [, x, y] = /^M([\d.]+) ([\d.]+)/.exec((await marks.getAttribute('d'))!)!;
-      await page.locator('.lanes-scrubber').click({ position: { x: Number(x), y: Number(y) } });
-      await page.getByRole('tab', { name: 'Inspect', selected: true }).waitFor();
-      await caption(page, /create \/(alice|bob) 0|success reply/).waitFor();
-      expect(problems).toEqual([]);
-    });
+  test('a client writes in steps by mouse, another one joins, and a mark leads to its request', { tags: ['full'] }, async () => {
+    const page = await open(LIVE, WIDE);
+    await chooseAction(page, 'bob', /^Write/);
+    await caption(page, /proposes \w+’s write as transaction/).waitFor();
+    await button(page, /^Traffic/).click();
+    await button(page, 'Add a client').click();
+    await page.keyboard.press('Escape');
+    await button(page, 'Traffic: 3 writes/s').waitFor();
+    await region(page, 'Znodes').getByText('carol').first().waitFor();
+    await button(page, /^Traffic/).click();
+    await button(page, 'Remove a client').click();
+    await page.keyboard.press('Escape');
+    await node(page, /^carol /).waitFor({ state: 'detached' });
+    await showLanes(page);
+    await button(page, 'Pause').click();
+    const marks = page.locator('.lanes-requests [data-outcome=confirmed]:not([data-read])');
+    const [, x, y] = /^M([\d.]+) ([\d.]+)/.exec((await marks.getAttribute('d'))!)!;
+    await page.locator('.lanes-scrubber').click({ position: { x: Number(x), y: Number(y) } });
+    await page.getByRole('tab', { name: 'Inspect', selected: true }).waitFor();
+    await caption(page, /create \/(alice|bob) 0|success reply/).waitFor();
+    expect(problems).toEqual([]);
   });
 
-  test('the first lock waits until its parent znode exists', PLAYS, async () => {
+  test('the first lock waits until its parent znode exists', async () => {
     const page = await open(LIVE, WIDE);
     await button(page, 'Pause').click();
     await button(page, /^Traffic/).click();
@@ -229,28 +217,26 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.locator('[data-score=failed]').count(), 'a count of zero is hidden').toBe(0);
   });
 
-  inFullRun(() => {
-    test('a fault plays out after the script has ended, but not while the user has paused', async () => {
-      const page = await openAt(650);
-      await chooseAction(page, 's1', /^Kill/);
-      await caption(page, 'The run is paused').waitFor();
-      await page.keyboard.press('Control+z');
-      await atEvent(page, 650);
-      await page.keyboard.press(']');
-      await play(page);
-      await button(page, 'Keep running').waitFor();
-      await page.locator('.story-answer').waitFor();
-      await chooseAction(page, 's3', /^Kill/);
-      await server(page, 's2', 'Leader').waitFor();
-    });
+  test('a fault plays out after the script has ended, but not while the user has paused', { tags: ['full'] }, async () => {
+    const page = await openAt(650);
+    await chooseAction(page, 's1', /^Kill/);
+    await caption(page, 'The run is paused').waitFor();
+    await page.keyboard.press('Control+z');
+    await atEvent(page, 650);
+    await page.keyboard.press(']');
+    await play(page);
+    await button(page, 'Keep running').waitFor();
+    await page.locator('.story-answer').waitFor();
+    await chooseAction(page, 's3', /^Kill/);
+    await server(page, 's2', 'Leader').waitFor();
+  });
 
-    test('with reduced motion, writes flow without pulses or other animations', async () => {
-      const page = await open(LIVE, { reducedMotion: 'reduce' });
-      await play(page);
-      await expect.poll(() => confirmedWrites(page)).toBeGreaterThan(6);
-      expect(await page.locator('.pulses').count()).toBe(0);
-      expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
-    });
+  test('with reduced motion, writes flow without pulses or other animations', { tags: ['full'] }, async () => {
+    const page = await open(LIVE, { reducedMotion: 'reduce' });
+    await play(page);
+    await expect.poll(() => confirmedWrites(page)).toBeGreaterThan(6);
+    expect(await page.locator('.pulses').count()).toBe(0);
+    expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
   });
 
   test('without animation frames, as in a hidden tab, the page sends its worker nothing', async () => {

@@ -2,13 +2,12 @@ import { expect, test } from 'vitest';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { RELOADS } from './long-reasons.ts';
 import { saveScreenshot, workbench } from './workbench.ts';
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
 
-  test('the home page stays while the server is away, and a retry continues', RELOADS, async () => {
+  test('the home page stays while the server is away, and a retry continues', async () => {
     const page = await bench.browser.newPage({ viewport: { width: 1366, height: 650 } });
     await page.goto(bench.address);
     const heading = await page.locator('h1').textContent();

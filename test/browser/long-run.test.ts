@@ -6,7 +6,6 @@ import { EVENTS_TEXT } from '../../web/text/events.ts';
 import { repeats } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { RELOADS } from './long-reasons.ts';
 import { memoryOf, seekTimes } from './measuring.ts';
 import { atEvent, saveScreenshot, workbench, showEvents } from './workbench.ts';
 
@@ -16,7 +15,7 @@ const MIDDLE = 0.6 * EVENTS;
 suite('browser', findChromium(), (chromium) => {
   const { openWindow, problems } = workbench(chromium);
 
-  test(`with ${EVENTS} events, any event is reachable and listed, and memory stays below 300 MB`, RELOADS, async () => {
+  test(`with ${EVENTS} events, any event is reachable and listed, and memory stays below 300 MB`, async () => {
     const page = await openWindow(`#s=basics/first-steps&seed=1&e=${EVENTS}`);
     await page.locator(`.page[data-event="${EVENTS}"]`).waitFor();
     await showEvents(page);

@@ -7,11 +7,9 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { frameAt } from '../../web/worker/frame.ts';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { NOTHING } from '../web/moment.ts';
 import { findChromium } from './chromium.ts';
-import { SCANS } from './long-reasons.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { chooseAction } from './ensemble.ts';
 import { cursorOf, dropText, glimpse, node, saveScreenshot, workbench } from './workbench.ts';
@@ -52,8 +50,10 @@ async function replace(page: Page, joiner: string, leaver: string, meanwhile: ()
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt, problems } = workbench(chromium);
 
-  inFullRun(() => {
-    test('three of five servers are replaced under load, with a crash on the way, and the saved file is the same run', async () => {
+  test(
+    'three of five servers are replaced under load, with a crash on the way, and the saved file is the same run',
+    { tags: ['full'] },
+    async () => {
       const page = await openAt(1);
       await dropText(page, LOADED);
       await page.getByText('Under load').first().waitFor();
@@ -78,10 +78,10 @@ suite('browser', findChromium(), (chromium) => {
       expect(expectations.filter(({ ok }) => !ok)).toEqual([]);
       expect(properties.filter(({ status }) => status === 'violated')).toEqual([]);
       expect(problems).toEqual([]);
-    });
-  });
+    },
+  );
 
-  test('when reconfig is disabled, adding and removing a server still work at the first click', SCANS, async () => {
+  test('when reconfig is disabled, adding and removing a server still work at the first click', async () => {
     const page = await open('#s=basics/live-ensemble');
     await node(page, /^s3 Leader/).waitFor();
     await page.getByRole('button', { name: '3 servers' }).click();

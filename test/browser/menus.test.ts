@@ -4,7 +4,6 @@ import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { INTERACTS } from './long-reasons.ts';
 import { server, workbench } from './workbench.ts';
 
 const afterTwoFrames = (page: Page): Promise<unknown> =>
@@ -13,29 +12,25 @@ const afterTwoFrames = (page: Page): Promise<unknown> =>
 suite('browser', findChromium(), (chromium) => {
   const { openAt } = workbench(chromium);
 
-  test(
-    'a menu that Enter opens during a transition takes keys at once, and keeps its submenu when the transition ends',
-    INTERACTS,
-    async () => {
-      const page = await openAt(1);
-      const fading = await page.evaluateHandle(() => {
-        const element = document.body.appendChild(document.createElement('div'));
-        element.getBoundingClientRect();
-        Object.assign(element.style, { transition: 'opacity 1000s', opacity: '0' });
-        return element;
-      });
-      await server(page, 's1').press('Enter');
-      await page.locator('[role=menu]:focus').waitFor();
-      await page.keyboard.press('Escape');
-      await server(page, 's1').and(page.locator(':focus')).press('Enter');
-      await page.getByRole('menuitem', { name: /^Membership/ }).click();
-      await fading.evaluate((element) => element.getAnimations().forEach((animation) => animation.finish()));
-      await afterTwoFrames(page);
-      expect(await page.getByRole('menuitem', { name: /^Destroy/ }).count()).toBe(1);
-    },
-  );
+  test('a menu that Enter opens during a transition takes keys at once, and keeps its submenu when the transition ends', async () => {
+    const page = await openAt(1);
+    const fading = await page.evaluateHandle(() => {
+      const element = document.body.appendChild(document.createElement('div'));
+      element.getBoundingClientRect();
+      Object.assign(element.style, { transition: 'opacity 1000s', opacity: '0' });
+      return element;
+    });
+    await server(page, 's1').press('Enter');
+    await page.locator('[role=menu]:focus').waitFor();
+    await page.keyboard.press('Escape');
+    await server(page, 's1').and(page.locator(':focus')).press('Enter');
+    await page.getByRole('menuitem', { name: /^Membership/ }).click();
+    await fading.evaluate((element) => element.getAnimations().forEach((animation) => animation.finish()));
+    await afterTwoFrames(page);
+    expect(await page.getByRole('menuitem', { name: /^Destroy/ }).count()).toBe(1);
+  });
 
-  test('a menu stays under the pointer when its card moves and shrinks', INTERACTS, async () => {
+  test('a menu stays under the pointer when its card moves and shrinks', async () => {
     const page = await openAt(1);
     await server(page, 's1').click();
     const membership = page.getByRole('menuitem', { name: /^Membership/ });

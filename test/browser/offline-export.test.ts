@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { newFolder } from '../support/folder.ts';
-import { longBecause } from '../support/long-test.ts';
 import { buildPackage } from '../support/package.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
@@ -20,29 +19,25 @@ suite('browser', findChromium(), (chromium) => {
       expect(notices).toContain(`## ${name} - `);
   });
 
-  test(
-    'the home page, the workbench, the docs, and an application run without a server',
-    longBecause('it may be the first to need the build for use without a server'),
-    async () => {
-      buildPackage('production', 'classic');
-      const folder = join(newFolder(), 'memory stick #1');
-      cpSync('dist/web', folder, { recursive: true });
-      const page = await bench.browser.newPage();
-      await page.goto(pathToFileURL(join(folder, 'index.html')).href);
-      await page.getByRole('button', { name: 'Kill the leader' }).click();
-      await page.getByRole('heading', { level: 1, name: 'You killed s3. They still remember.' }).waitFor();
-      await page.getByRole('button', { name: 'Open in the workbench' }).click();
-      await server(page, 's2', 'Leader, epoch 2').waitFor();
-      expect(new URL(page.url()).hash).toContain('s=basics/alices-note');
-      await runCommand(page, 'docs');
-      await titled(page, 'Tutorial').waitFor();
-      const picture = page.locator('.docs-text img').first();
-      expect(await picture.getAttribute('src')).toMatch(/^data:image/);
-      await picture.evaluate((image: HTMLImageElement) => image.decode());
-      await page.getByRole('link', { name: 'Learn', exact: true }).first().click();
-      const demo = page.frameLocator('.course-opening iframe');
-      await demo.getByRole('button', { name: /^master\d, active/ }).waitFor();
-      await page.close();
-    },
-  );
+  test('the home page, the workbench, the docs, and an application run without a server', async () => {
+    buildPackage('production', 'classic');
+    const folder = join(newFolder(), 'memory stick #1');
+    cpSync('dist/web', folder, { recursive: true });
+    const page = await bench.browser.newPage();
+    await page.goto(pathToFileURL(join(folder, 'index.html')).href);
+    await page.getByRole('button', { name: 'Kill the leader' }).click();
+    await page.getByRole('heading', { level: 1, name: 'You killed s3. They still remember.' }).waitFor();
+    await page.getByRole('button', { name: 'Open in the workbench' }).click();
+    await server(page, 's2', 'Leader, epoch 2').waitFor();
+    expect(new URL(page.url()).hash).toContain('s=basics/alices-note');
+    await runCommand(page, 'docs');
+    await titled(page, 'Tutorial').waitFor();
+    const picture = page.locator('.docs-text img').first();
+    expect(await picture.getAttribute('src')).toMatch(/^data:image/);
+    await picture.evaluate((image: HTMLImageElement) => image.decode());
+    await page.getByRole('link', { name: 'Learn', exact: true }).first().click();
+    const demo = page.frameLocator('.course-opening iframe');
+    await demo.getByRole('button', { name: /^master\d, active/ }).waitFor();
+    await page.close();
+  });
 });

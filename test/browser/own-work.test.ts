@@ -3,12 +3,11 @@
 import { readFileSync } from 'node:fs';
 import type { BrowserContext, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { inFullRun, sampleOf } from '../support/sample.ts';
+import { sampleOf } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { BLANK_PAGE } from './built-page.ts';
 import { findChromium } from './chromium.ts';
-import { RELOADS, SCANS } from './long-reasons.ts';
 import { atEvent, runCommand, saveScreenshot, server, titled, workbench } from './workbench.ts';
 
 const STEPS = '#s=basics/first-steps&seed=1&e=100';
@@ -71,62 +70,60 @@ suite('browser', findChromium(), (chromium) => {
     return page;
   };
 
-  inFullRun(() => {
-    test('an application outlasts its tab with the edit that was never run, and can be deleted', async () => {
-      const context = await site.browser.newContext(LAPTOP);
-      const first = await newTab(context, STEPS);
-      await atEvent(first, 100);
-      await choose(first, /New application/);
-      await line(first, 'Two clerks').waitFor();
-      expect(await storedLines(first)).toEqual([]);
-      await prepend(first, code, '// run');
-      await button(first, 'Replay with my changes').click();
-      await first.locator('.code-status', { hasText: 'Replayed' }).waitFor();
-      await prepend(first, code, '// never run');
-      await first.close();
+  test('an application outlasts its tab with the edit that was never run, and can be deleted', { tags: ['full'] }, async () => {
+    const context = await site.browser.newContext(LAPTOP);
+    const first = await newTab(context, STEPS);
+    await atEvent(first, 100);
+    await choose(first, /New application/);
+    await line(first, 'Two clerks').waitFor();
+    expect(await storedLines(first)).toEqual([]);
+    await prepend(first, code, '// run');
+    await button(first, 'Replay with my changes').click();
+    await first.locator('.code-status', { hasText: 'Replayed' }).waitFor();
+    await prepend(first, code, '// never run');
+    await first.close();
 
-      const page = await newTab(context, STEPS);
-      await atEvent(page, 100);
-      await choose(page, /^My application/);
-      await line(page, '// never run').waitFor();
-      await prepend(page, code, '// later');
-      await choose(page, /New application/);
-      await line(page, '// later').waitFor({ state: 'detached' });
-      expect(await storedLines(page)).toEqual(['name: My application']);
-      await choose(page, /^My application/);
-      await line(page, '// later').waitFor();
-      page.once('dialog', (dialog) => void dialog.accept());
-      await choose(page, 'Delete', /^My application/);
-      await expect.poll(() => storedLines(page)).toEqual([]);
-    });
-
-    test('neither a link nor a second tab overwrites an entry', async () => {
-      const context = await site.browser.newContext(LAPTOP);
-      const one = await newTab(context, STEPS);
-      await rewrite(one, 'name: One\n');
-      await one.keyboard.press('Control+Enter');
-      await titled(one, 'One').waitFor();
-      await one.waitForURL((url) => !url.hash.includes('first-steps'));
-      const two = await newTab(context, new URL(one.url()).hash);
-      await rewrite(two, 'name: Linked\n');
-      expect(await storedLines(two)).toEqual(['name: Linked', 'name: One']);
-
-      await choose(two, /^One/);
-      await line(two, 'name: One').waitFor();
-      // Undo mustn't bring the other entry's text here.
-      await editor(two).press('ControlOrMeta+Z');
-      expect(await storedLines(two)).toEqual(['name: Linked', 'name: One']);
-      await rewrite(two, 'name: Two\n');
-      await expect.poll(() => storedLines(one)).toEqual(['name: Linked', 'name: One', 'name: Two']);
-      await rewrite(one, 'name: Three\n');
-      for (const page of [one, two]) await page.reload();
-      await line(one, 'name: Three').waitFor();
-      await line(two, 'name: Two').waitFor();
-      expect(await storedLines(two)).toEqual(['name: Linked', 'name: Three', 'name: Two']);
-    });
+    const page = await newTab(context, STEPS);
+    await atEvent(page, 100);
+    await choose(page, /^My application/);
+    await line(page, '// never run').waitFor();
+    await prepend(page, code, '// later');
+    await choose(page, /New application/);
+    await line(page, '// later').waitFor({ state: 'detached' });
+    expect(await storedLines(page)).toEqual(['name: My application']);
+    await choose(page, /^My application/);
+    await line(page, '// later').waitFor();
+    page.once('dialog', (dialog) => void dialog.accept());
+    await choose(page, 'Delete', /^My application/);
+    await expect.poll(() => storedLines(page)).toEqual([]);
   });
 
-  test("a key press in an old tab loses nothing, and the page leads to the other tab's code", RELOADS, async () => {
+  test('neither a link nor a second tab overwrites an entry', { tags: ['full'] }, async () => {
+    const context = await site.browser.newContext(LAPTOP);
+    const one = await newTab(context, STEPS);
+    await rewrite(one, 'name: One\n');
+    await one.keyboard.press('Control+Enter');
+    await titled(one, 'One').waitFor();
+    await one.waitForURL((url) => !url.hash.includes('first-steps'));
+    const two = await newTab(context, new URL(one.url()).hash);
+    await rewrite(two, 'name: Linked\n');
+    expect(await storedLines(two)).toEqual(['name: Linked', 'name: One']);
+
+    await choose(two, /^One/);
+    await line(two, 'name: One').waitFor();
+    // Undo mustn't bring the other entry's text here.
+    await editor(two).press('ControlOrMeta+Z');
+    expect(await storedLines(two)).toEqual(['name: Linked', 'name: One']);
+    await rewrite(two, 'name: Two\n');
+    await expect.poll(() => storedLines(one)).toEqual(['name: Linked', 'name: One', 'name: Two']);
+    await rewrite(one, 'name: Three\n');
+    for (const page of [one, two]) await page.reload();
+    await line(one, 'name: Three').waitFor();
+    await line(two, 'name: Two').waitFor();
+    expect(await storedLines(two)).toEqual(['name: Linked', 'name: Three', 'name: Two']);
+  });
+
+  test("a key press in an old tab loses nothing, and the page leads to the other tab's code", async () => {
     const context = await site.browser.newContext(LAPTOP);
     const program = (page: Page) => page.getByRole('textbox', { name: 'Your program' });
     const old = await newTab(context, '#labs=vote');
@@ -155,33 +152,31 @@ suite('browser', findChromium(), (chromium) => {
     expect(await storedLines(old)).toEqual(['// an hour of work']);
   });
 
-  inFullRun(() => {
-    test('only edits are stored, and a text with an error opens in the editor', async () => {
-      const page = await site.open(STEPS, LAPTOP);
-      await button(page, 'Edit scenario').click();
-      await editor(page).waitFor();
-      await runCommand(page, 'kill s1');
-      await server(page, 's1', '.*[Dd]own').waitFor();
-      await prepend(page, editor, '# mine');
-      expect(await storedLines(page)).toEqual(['# mine']);
-      await button(page, 'Revert').click();
-      expect(await storedLines(page)).toEqual([]);
+  test('only edits are stored, and a text with an error opens in the editor', { tags: ['full'] }, async () => {
+    const page = await site.open(STEPS, LAPTOP);
+    await button(page, 'Edit scenario').click();
+    await editor(page).waitFor();
+    await runCommand(page, 'kill s1');
+    await server(page, 's1', '.*[Dd]own').waitFor();
+    await prepend(page, editor, '# mine');
+    expect(await storedLines(page)).toEqual(['# mine']);
+    await button(page, 'Revert').click();
+    expect(await storedLines(page)).toEqual([]);
 
-      await rewrite(page, 'name: Broken\nensemble: [\n');
-      await choose(page, /New scenario/);
-      await line(page, 'name: Untitled').waitFor();
-      await choose(page, /^Broken/);
-      await line(page, 'name: Broken').waitFor();
-      await prepend(page, editor, '# still broken');
-      await page.reload();
-      await line(page, '# still broken').waitFor();
-      await button(page, 'Revert').click();
-      expect(await storedLines(page)).toEqual(['# still broken']);
-      expect(site.problems).toEqual([]);
-    });
+    await rewrite(page, 'name: Broken\nensemble: [\n');
+    await choose(page, /New scenario/);
+    await line(page, 'name: Untitled').waitFor();
+    await choose(page, /^Broken/);
+    await line(page, 'name: Broken').waitFor();
+    await prepend(page, editor, '# still broken');
+    await page.reload();
+    await line(page, '# still broken').waitFor();
+    await button(page, 'Revert').click();
+    expect(await storedLines(page)).toEqual(['# still broken']);
+    expect(site.problems).toEqual([]);
   });
 
-  test.for(sampleOf(KEPT_DRAFTS, 2))('the drafts in %s open at %s, and are read once', RELOADS, async ([file, fragment, marker, count]) => {
+  test.for(sampleOf(KEPT_DRAFTS, 2))('the drafts in %s open at %s, and are read once', async ([file, fragment, marker, count]) => {
     const values = file.includes('0.5') ? { 'zablab-0.5.0-program-drafts': kept(file) } : JSON.parse(kept(file));
     // The scenario editor would push Code aside.
     if (marker.startsWith('//')) delete values['zablab-0.6.0-draft'];
@@ -192,7 +187,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await storedLines(page)).toHaveLength(file.includes('0.6') && marker.startsWith('//') ? count - 1 : count);
   });
 
-  test('kept entries open, and a damaged one is reported and stays', SCANS, async () => {
+  test('kept entries open, and a damaged one is reported and stays', async () => {
     const page = await openWith('localStorage', { ...JSON.parse(kept('saved-work.json')), 'zablab-work-bad': '{"text":"name: Ha' }, STEPS);
     await page.getByText('An entry of your saved work is damaged').waitFor();
     await page.locator('.run-title').click();
@@ -209,58 +204,56 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.evaluate(() => localStorage.length)).toBe(3);
   });
 
-  inFullRun(() => {
-    test('full storage is reported and evicts nothing, and the edit is stored once there is room', async () => {
-      const page = await openWith('localStorage', { 'zablab-theme': 'dark' }, STEPS);
-      await page.evaluate(() => {
-        for (let size = 2 ** 22; size >= 1; size /= 2)
-          try {
-            localStorage.setItem(`filler-${size}`, 'x'.repeat(size));
-          } catch {
-            // The next one is smaller.
-          }
-      });
-      await rewrite(page, `name: Squeezed\n# ${'x'.repeat(100)}`);
-      await page.getByText('storage is full').waitFor();
-      await saveScreenshot(page, 'own-work-full');
-      const prompt = page.waitForEvent('dialog').then(async (dialog) => (await dialog.accept(), dialog.type()));
-      await page.reload();
-      expect(await prompt).toBe('beforeunload');
-      await line(page, 'name: Squeezed').waitFor();
-      await page.evaluate(() => localStorage.removeItem(`filler-${2 ** 22}`));
-      await prepend(page, editor, '# again');
-      await page.getByText('storage is full').waitFor({ state: 'detached' });
-      expect([await storedLines(page), await page.evaluate(() => localStorage['zablab-theme'])]).toEqual([['# again'], 'dark']);
+  test('full storage is reported and evicts nothing, and the edit is stored once there is room', { tags: ['full'] }, async () => {
+    const page = await openWith('localStorage', { 'zablab-theme': 'dark' }, STEPS);
+    await page.evaluate(() => {
+      for (let size = 2 ** 22; size >= 1; size /= 2)
+        try {
+          localStorage.setItem(`filler-${size}`, 'x'.repeat(size));
+        } catch {
+          // The next one is smaller.
+        }
     });
+    await rewrite(page, `name: Squeezed\n# ${'x'.repeat(100)}`);
+    await page.getByText('storage is full').waitFor();
+    await saveScreenshot(page, 'own-work-full');
+    const prompt = page.waitForEvent('dialog').then(async (dialog) => (await dialog.accept(), dialog.type()));
+    await page.reload();
+    expect(await prompt).toBe('beforeunload');
+    await line(page, 'name: Squeezed').waitFor();
+    await page.evaluate(() => localStorage.removeItem(`filler-${2 ** 22}`));
+    await prepend(page, editor, '# again');
+    await page.getByText('storage is full').waitFor({ state: 'detached' });
+    expect([await storedLines(page), await page.evaluate(() => localStorage['zablab-theme'])]).toEqual([['# again'], 'dark']);
+  });
 
-    test('blocked storage and a text above 1 MB are reported', async () => {
-      const page = await newTab(await site.browser.newContext(LAPTOP), STEPS);
-      await rewrite(page, `# ${'€'.repeat(340_000)}`);
-      await page.getByText('larger than 1 MB').waitFor();
-      const blocked = await site.blank(LAPTOP);
-      await blocked.addInitScript(() => {
-        for (const name of ['localStorage', 'sessionStorage'])
-          Object.defineProperty(window, name, {
-            get: () => {
-              throw new DOMException('denied', 'SecurityError');
-            },
-            configurable: true,
-          });
-      });
-      await blocked.goto(site.address + STEPS);
-      await rewrite(blocked, 'name: Blocked\n');
-      await blocked.getByText('This browser blocks storage').waitFor();
-      blocked.once('dialog', (dialog) => void dialog.accept());
-      await choose(blocked, 'Delete', /^Blocked/);
-      await blocked.getByText('This browser blocks storage').waitFor({ state: 'detached' });
+  test('blocked storage and a text above 1 MB are reported', { tags: ['full'] }, async () => {
+    const page = await newTab(await site.browser.newContext(LAPTOP), STEPS);
+    await rewrite(page, `# ${'€'.repeat(340_000)}`);
+    await page.getByText('larger than 1 MB').waitFor();
+    const blocked = await site.blank(LAPTOP);
+    await blocked.addInitScript(() => {
+      for (const name of ['localStorage', 'sessionStorage'])
+        Object.defineProperty(window, name, {
+          get: () => {
+            throw new DOMException('denied', 'SecurityError');
+          },
+          configurable: true,
+        });
     });
+    await blocked.goto(site.address + STEPS);
+    await rewrite(blocked, 'name: Blocked\n');
+    await blocked.getByText('This browser blocks storage').waitFor();
+    blocked.once('dialog', (dialog) => void dialog.accept());
+    await choose(blocked, 'Delete', /^Blocked/);
+    await blocked.getByText('This browser blocks storage').waitFor({ state: 'detached' });
+  });
 
-    test('an embedded editor stores nothing', async () => {
-      const page = await site.open(`?embed=editor,ensemble${STEPS}`, LAPTOP);
-      await prepend(page, editor, '# embedded');
-      await page.reload();
-      await editor(page).waitFor();
-      expect(await page.evaluate(() => localStorage.length + sessionStorage.length)).toBe(0);
-    });
+  test('an embedded editor stores nothing', { tags: ['full'] }, async () => {
+    const page = await site.open(`?embed=editor,ensemble${STEPS}`, LAPTOP);
+    await prepend(page, editor, '# embedded');
+    await page.reload();
+    await editor(page).waitFor();
+    expect(await page.evaluate(() => localStorage.length + sessionStorage.length)).toBe(0);
   });
 });

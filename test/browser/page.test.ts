@@ -1,10 +1,8 @@
 // Opening and playing runs, and recovering from a failed link or worker.
 
 import { expect, test } from 'vitest';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { INTERACTS, PLAYS, RELOADS } from './long-reasons.ts';
 import { chooseAction } from './ensemble.ts';
 import {
   atEvent,
@@ -29,7 +27,7 @@ suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
   const { open, openAt, problems } = bench;
 
-  test('a link without an event plays at once, and a leader is established', PLAYS, async () => {
+  test('a link without an event plays at once, and a leader is established', async () => {
     const page = await open();
     await server(page, 's3', 'Leader, epoch 1').waitFor();
     await page.locator('.strip [data-span=leader]').waitFor();
@@ -39,7 +37,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test('the page shows a loading message until its script and worker are ready', RELOADS, async () => {
+  test('the page shows a loading message until its script and worker are ready', async () => {
     const page = await (await bench.browser.newContext()).newPage();
     const [script, worker] = [await delayRequests(page, '**/index-*.js'), await delayRequests(page, WORKER_SCRIPT)];
     await page.goto(bench.address + DEFAULT_RUN, { waitUntil: 'commit' });
@@ -52,7 +50,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.getByText(STARTING_TEXT).count()).toBe(0);
   });
 
-  test('plays, pauses, steps forward and back, and scrubs', PLAYS, async () => {
+  test('plays, pauses, steps forward and back, and scrubs', async () => {
     const page = await openAt(300);
     await play(page);
     await page.waitForFunction(() => Number(document.querySelector('.page')?.getAttribute('data-event')) > 320);
@@ -71,19 +69,17 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('killing the leader by a click elects a new one in a new epoch, and the invariants still hold', async () => {
-      const page = await openAt(650);
-      await chooseAction(page, 's3', /^Kill/);
-      await server(page, 's3', 'Down').waitFor();
-      await play(page);
-      await node(page, /^s[12] Leader, epoch 2/).waitFor();
-      await page.getByRole('button', { name: 'No violations' }).waitFor();
-      expect(problems).toEqual([]);
-    });
+  test('killing the leader by a click elects a new one in a new epoch, and the invariants still hold', { tags: ['full'] }, async () => {
+    const page = await openAt(650);
+    await chooseAction(page, 's3', /^Kill/);
+    await server(page, 's3', 'Down').waitFor();
+    await play(page);
+    await node(page, /^s[12] Leader, epoch 2/).waitFor();
+    await page.getByRole('button', { name: 'No violations' }).waitFor();
+    expect(problems).toEqual([]);
   });
 
-  test('a znode created in the console appears in the tree', PLAYS, async () => {
+  test('a znode created in the console appears in the tree', async () => {
     const page = await openAt(726);
     await showConsole(page);
     const prompt = page.getByRole('textbox', { name: 'Command for alice' });
@@ -109,7 +105,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test('acting in the past starts a branch and keeps the original run', INTERACTS, async () => {
+  test('acting in the past starts a branch and keeps the original run', async () => {
     const page = await openAt(700);
     await page.getByRole('slider', { name: 'Event' }).fill('500');
     await atEvent(page, 500);
@@ -123,23 +119,21 @@ suite('browser', findChromium(), (chromium) => {
     expect(await notice.count()).toBe(0);
   });
 
-  inFullRun(() => {
-    test('a link carries the clicks: a reload shows the same moment of the same run', async () => {
-      const page = await openAt(650);
-      await chooseAction(page, 's2', /^Cut power/);
-      await server(page, 's2', 'Off').waitFor();
-      const cut = await eventOf(page);
-      await page.locator('.page').press('ArrowRight');
-      await expect.poll(() => eventOf(page)).toBeGreaterThan(cut);
-      await page.waitForFunction(() => location.hash.includes('do='));
-      await page.waitForFunction(() => location.hash.includes(`e=${document.querySelector('.page')?.getAttribute('data-event')}`));
-      const [hash, event] = [await page.locator('.page').getAttribute('data-hash'), await eventOf(page)];
-      await page.reload();
-      await atEvent(page, event);
-      expect(await page.locator('.page').getAttribute('data-hash')).toBe(hash);
-      await server(page, 's2', 'Off').waitFor();
-      expect(problems).toEqual([]);
-    });
+  test('a link carries the clicks: a reload shows the same moment of the same run', { tags: ['full'] }, async () => {
+    const page = await openAt(650);
+    await chooseAction(page, 's2', /^Cut power/);
+    await server(page, 's2', 'Off').waitFor();
+    const cut = await eventOf(page);
+    await page.locator('.page').press('ArrowRight');
+    await expect.poll(() => eventOf(page)).toBeGreaterThan(cut);
+    await page.waitForFunction(() => location.hash.includes('do='));
+    await page.waitForFunction(() => location.hash.includes(`e=${document.querySelector('.page')?.getAttribute('data-event')}`));
+    const [hash, event] = [await page.locator('.page').getAttribute('data-hash'), await eventOf(page)];
+    await page.reload();
+    await atEvent(page, event);
+    expect(await page.locator('.page').getAttribute('data-hash')).toBe(hash);
+    await server(page, 's2', 'Off').waitFor();
+    expect(problems).toEqual([]);
   });
 
   test('a damaged link says so and offers the default and the library', async () => {
@@ -159,18 +153,16 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.getByText(SHARED_LINK_TEXT.cannotOpen).count()).toBe(0);
   });
 
-  inFullRun(() => {
-    test('a truncated link opens with a warning', async () => {
-      const page = await openAt(300);
-      await page.waitForFunction(() => location.hash.startsWith('#k='));
-      const cut = new URL(page.url()).hash.replace(/(?<=&e=3)00.*/, '');
-      const other = await open(cut);
-      await other.getByText('This link may be damaged').waitFor();
-      await atEvent(other, 3);
-    });
+  test('a truncated link opens with a warning', { tags: ['full'] }, async () => {
+    const page = await openAt(300);
+    await page.waitForFunction(() => location.hash.startsWith('#k='));
+    const cut = new URL(page.url()).hash.replace(/(?<=&e=3)00.*/, '');
+    const other = await open(cut);
+    await other.getByText('This link may be damaged').waitFor();
+    await atEvent(other, 3);
   });
 
-  test('a handler that throws is shown as a bug with its seed and event, and the run before it stays', PLAYS, async () => {
+  test('a handler that throws is shown as a bug with its seed and event, and the run before it stays', async () => {
     const page = await openAt(600, 'failures/stale-sync');
     // Otherwise the run that looks ahead would get the error.
     await page.getByRole('button', { name: /^Step 1: / }).waitFor();
@@ -194,7 +186,7 @@ suite('browser', findChromium(), (chromium) => {
     await atEvent(page, 100);
   });
 
-  test('a worker that dies restarts at the same event with a clear message', INTERACTS, async () => {
+  test('a worker that dies restarts at the same event with a clear message', async () => {
     const page = await openAt(600);
     const [worker] = page.workers();
     await worker!.evaluate(() => {
@@ -208,7 +200,7 @@ suite('browser', findChromium(), (chromium) => {
     await atEvent(page, 601);
   });
 
-  test('a panel resends its unanswered query to the next worker', INTERACTS, async () => {
+  test('a panel resends its unanswered query to the next worker', async () => {
     const page = await openAt(600);
     await openPanel(page, 'Inspect');
     const inspector = page.getByRole('tabpanel', { name: 'Inspect' });
@@ -226,7 +218,7 @@ suite('browser', findChromium(), (chromium) => {
     await inspector.getByRole('heading', { name: 's2' }).waitFor();
   });
 
-  test("a dropped file doesn't switch the panel if another run opens first", INTERACTS, async () => {
+  test("a dropped file doesn't switch the panel if another run opens first", async () => {
     const page = await openAt(600);
     // Holds the worker's requests until a second run is being opened.
     await page.evaluate(() => {
@@ -247,7 +239,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.getByRole('tab', { name: 'Story', selected: true }).count()).toBe(1);
   });
 
-  test("a worker that fails to load is reported and isn't retried endlessly", RELOADS, async () => {
+  test("a worker that fails to load is reported and isn't retried endlessly", async () => {
     const page = await (await bench.browser.newContext()).newPage();
     let requested = 0;
     await page.route(WORKER_SCRIPT, (route) => {
@@ -266,29 +258,27 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.locator('.notice').count()).toBe(0);
   });
 
-  inFullRun(() => {
-    test('an error in an edited scenario is reported with its line number', async () => {
-      const page = await openAt(100);
-      await page.getByRole('button', { name: 'Edit scenario' }).click();
-      await page.getByRole('textbox', { name: 'Scenario (YAML)' }).fill('name: mine\nensemble:\n  serves: 3\n');
-      await page.getByText('Error on line 3').waitFor();
-      await region(page, 'Scenario')
-        .getByText(/"serves".*servers/s)
-        .first()
-        .waitFor();
-    });
-
-    test('with reduced motion, the page starts paused and plays on demand', async () => {
-      const page = await open(DEFAULT_RUN, { reducedMotion: 'reduce' });
-      await page.locator('.page[data-phase=ready]').waitFor();
-      await page.waitForTimeout(300);
-      expect(await eventOf(page)).toBe(0);
-      await page.keyboard.press(' ');
-      await page.waitForFunction(() => Number(document.querySelector('.page')?.getAttribute('data-event')) > 5);
-    });
+  test('an error in an edited scenario is reported with its line number', { tags: ['full'] }, async () => {
+    const page = await openAt(100);
+    await page.getByRole('button', { name: 'Edit scenario' }).click();
+    await page.getByRole('textbox', { name: 'Scenario (YAML)' }).fill('name: mine\nensemble:\n  serves: 3\n');
+    await page.getByText('Error on line 3').waitFor();
+    await region(page, 'Scenario')
+      .getByText(/"serves".*servers/s)
+      .first()
+      .waitFor();
   });
 
-  test('a killed worker is replaced with a notice, and the page resumes where it was', RELOADS, async () => {
+  test('with reduced motion, the page starts paused and plays on demand', { tags: ['full'] }, async () => {
+    const page = await open(DEFAULT_RUN, { reducedMotion: 'reduce' });
+    await page.locator('.page[data-phase=ready]').waitFor();
+    await page.waitForTimeout(300);
+    expect(await eventOf(page)).toBe(0);
+    await page.keyboard.press(' ');
+    await page.waitForFunction(() => Number(document.querySelector('.page')?.getAttribute('data-event')) > 5);
+  });
+
+  test('a killed worker is replaced with a notice, and the page resumes where it was', async () => {
     const page = await bench.openWindow('#s=basics/first-steps&seed=1&e=600');
     await atEvent(page, 600);
     // A request from before the fake clock would be timed by the real one, so the page starts anew.

@@ -6,11 +6,9 @@ import { EVENTS_TEXT } from '../../web/text/events.ts';
 import { LOGS_TEXT } from '../../web/text/logs.ts';
 import { WORKBENCH_TEXT } from '../../web/text/page.ts';
 import { ZNODES_TEXT } from '../../web/text/znodes.ts';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { PARTITIONED, TWO_LEADERS } from '../view/partitioned.ts';
 import { findChromium } from './chromium.ts';
-import { INTERACTS } from './long-reasons.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import {
   atEvent,
@@ -45,85 +43,83 @@ suite('browser', findChromium(), (chromium) => {
     return page;
   }
 
-  inFullRun(() => {
-    test('the logs and the tree show where servers diverge, and a selection lights up in the other panes', async () => {
-      const page = await openPartitioned();
-      const logs = region(page, 'Logs');
-      await logs.getByText('Diverged after 1.7').waitFor();
-      // The sentence wraps instead of being cut off, even in a narrow pane.
-      for (const width of [1024, WIDE.viewport.width]) {
-        await page.setViewportSize({ ...WIDE.viewport, width });
-        const sentence = page.locator('.log-words, .log-lag', { hasText: 'Diverged after' }).first();
-        await expect
-          .poll(() => sentence.evaluate((each) => each.scrollWidth <= each.clientWidth && each.scrollHeight <= each.clientHeight + 1))
-          .toBe(true);
-      }
-      expect(await logs.locator('.log-diverged').count()).toBe(1);
-      await znode(page, /^config v3/)
-        .getByTitle('s1, s2, s3')
-        .waitFor();
-      for (const part of ['.log-box', '.znode-box', '.events-list', '.timeline'])
-        expect(await accessibilityViolations(page, part)).toEqual([]);
+  test('the logs and the tree show where servers diverge, and a selection lights up in the other panes', { tags: ['full'] }, async () => {
+    const page = await openPartitioned();
+    const logs = region(page, 'Logs');
+    await logs.getByText('Diverged after 1.7').waitFor();
+    // The sentence wraps instead of being cut off, even in a narrow pane.
+    for (const width of [1024, WIDE.viewport.width]) {
+      await page.setViewportSize({ ...WIDE.viewport, width });
+      const sentence = page.locator('.log-words, .log-lag', { hasText: 'Diverged after' }).first();
+      await expect
+        .poll(() => sentence.evaluate((each) => each.scrollWidth <= each.clientWidth && each.scrollHeight <= each.clientHeight + 1))
+        .toBe(true);
+    }
+    expect(await logs.locator('.log-diverged').count()).toBe(1);
+    await znode(page, /^config v3/)
+      .getByTitle('s1, s2, s3')
+      .waitFor();
+    for (const part of ['.log-box', '.znode-box', '.events-list', '.timeline'])
+      expect(await accessibilityViolations(page, part)).toEqual([]);
 
-      await znode(page, /^lock/).locator('b').click();
-      await page.getByRole('group', { name: 'Details of /app/lock' }).getByText('owned by bob').waitFor();
-      await expect.poll(() => logs.locator('.log-zxid[data-chosen] b').allTextContents()).toEqual(['2.2']);
-      await showEvents(page);
-      await page.locator('.event-line[data-chosen]', { hasText: '2.2' }).waitFor();
-      await logs.getByRole('button', { name: /^2\.1/ }).click();
-      await showLanes(page);
-      await znode(page, /^config/)
-        .and(page.locator('[data-related]'))
-        .waitFor();
-      await page.locator('.lanes-chosen').waitFor();
-      await logs.getByRole('button', { name: 's4', exact: true }).click();
-      await region(page, 'Timeline').getByRole('button', { name: 's4', pressed: true }).waitFor();
+    await znode(page, /^lock/).locator('b').click();
+    await page.getByRole('group', { name: 'Details of /app/lock' }).getByText('owned by bob').waitFor();
+    await expect.poll(() => logs.locator('.log-zxid[data-chosen] b').allTextContents()).toEqual(['2.2']);
+    await showEvents(page);
+    await page.locator('.event-line[data-chosen]', { hasText: '2.2' }).waitFor();
+    await logs.getByRole('button', { name: /^2\.1/ }).click();
+    await showLanes(page);
+    await znode(page, /^config/)
+      .and(page.locator('[data-related]'))
+      .waitFor();
+    await page.locator('.lanes-chosen').waitFor();
+    await logs.getByRole('button', { name: 's4', exact: true }).click();
+    await region(page, 'Timeline').getByRole('button', { name: 's4', pressed: true }).waitFor();
 
-      await region(page, 'Znodes').getByRole('button', { name: ZNODES_TEXT.all }).click();
-      await page.getByRole('menuitem', { name: 's4' }).click();
-      await znode(page, /^config v1/).waitFor();
-      expect(problems).toEqual([]);
-    });
-
-    test('by keyboard, a range unfolds, a cell jumps to the event that logged it, and a znode collapses', async () => {
-      const page = await openPartitioned();
-      const logs = region(page, 'Logs');
-      // A narrower pane has to fold the oldest records.
-      await page.setViewportSize({ width: 1200, height: 900 });
-      await logs.locator('[data-block]').first().waitFor();
-      // After a click, the arrow keys step through the run. A control keeps them only if it was reached by keyboard.
-      await page.keyboard.press('Tab');
-      await znode(page, /^\//).focus();
-      for (const key of ['ArrowDown', 'ArrowLeft']) await page.keyboard.press(key);
-      await znode(page, /^app .*2 below differ/).waitFor();
-
-      await logs.getByRole('button', { name: 's1', exact: true }).focus();
-      for (const key of ['ArrowRight', 'Enter']) await page.keyboard.press(key);
-      await logs.getByRole('button', { name: /^s1, 1\.2:/ }).waitFor();
-      await page.getByRole('button', { name: LOGS_TEXT.fold }).waitFor();
-      expect(await eventOf(page)).toBe(TWO_LEADERS);
-      for (const key of ['ArrowDown', 'End', 'Enter']) await page.keyboard.press(key);
-      await logs.getByRole('button', { name: 's2, 2.3: logged but not fsynced' }).waitFor();
-      expect(await eventOf(page)).toBeLessThan(TWO_LEADERS);
-      expect(problems).toEqual([]);
-    });
-
-    test('a violation is marked in the logs and the tree, and its steps are on the timeline', async () => {
-      const page = await open('#s=bugs/zookeeper-4643', { ...WIDE, colorScheme: 'dark' });
-      await goToViolation(page);
-      await page.locator('.log-record[data-mark=missing]').first().waitFor();
-      await page.locator('.znode[data-bad]').waitFor();
-      expect(await page.locator('.log-remark .ui-step').count()).toBeGreaterThan(1);
-      for (const part of ['.log-box', '.znode-box', '.timeline']) expect(await accessibilityViolations(page, part)).toEqual([]);
-      await region(page, 'Timeline')
-        .getByRole('button', { name: /^Step 1/ })
-        .click();
-      await page.locator('.log-record[data-mark]').first().waitFor({ state: 'detached' });
-      expect(problems).toEqual([]);
-    });
+    await region(page, 'Znodes').getByRole('button', { name: ZNODES_TEXT.all }).click();
+    await page.getByRole('menuitem', { name: 's4' }).click();
+    await znode(page, /^config v1/).waitFor();
+    expect(problems).toEqual([]);
   });
 
-  test('a pane that failed to render gets another try when another scenario opens', INTERACTS, async () => {
+  test('by keyboard, a range unfolds, a cell jumps to the event that logged it, and a znode collapses', { tags: ['full'] }, async () => {
+    const page = await openPartitioned();
+    const logs = region(page, 'Logs');
+    // A narrower pane has to fold the oldest records.
+    await page.setViewportSize({ width: 1200, height: 900 });
+    await logs.locator('[data-block]').first().waitFor();
+    // After a click, the arrow keys step through the run. A control keeps them only if it was reached by keyboard.
+    await page.keyboard.press('Tab');
+    await znode(page, /^\//).focus();
+    for (const key of ['ArrowDown', 'ArrowLeft']) await page.keyboard.press(key);
+    await znode(page, /^app .*2 below differ/).waitFor();
+
+    await logs.getByRole('button', { name: 's1', exact: true }).focus();
+    for (const key of ['ArrowRight', 'Enter']) await page.keyboard.press(key);
+    await logs.getByRole('button', { name: /^s1, 1\.2:/ }).waitFor();
+    await page.getByRole('button', { name: LOGS_TEXT.fold }).waitFor();
+    expect(await eventOf(page)).toBe(TWO_LEADERS);
+    for (const key of ['ArrowDown', 'End', 'Enter']) await page.keyboard.press(key);
+    await logs.getByRole('button', { name: 's2, 2.3: logged but not fsynced' }).waitFor();
+    expect(await eventOf(page)).toBeLessThan(TWO_LEADERS);
+    expect(problems).toEqual([]);
+  });
+
+  test('a violation is marked in the logs and the tree, and its steps are on the timeline', { tags: ['full'] }, async () => {
+    const page = await open('#s=bugs/zookeeper-4643', { ...WIDE, colorScheme: 'dark' });
+    await goToViolation(page);
+    await page.locator('.log-record[data-mark=missing]').first().waitFor();
+    await page.locator('.znode[data-bad]').waitFor();
+    expect(await page.locator('.log-remark .ui-step').count()).toBeGreaterThan(1);
+    for (const part of ['.log-box', '.znode-box', '.timeline']) expect(await accessibilityViolations(page, part)).toEqual([]);
+    await region(page, 'Timeline')
+      .getByRole('button', { name: /^Step 1/ })
+      .click();
+    await page.locator('.log-record[data-mark]').first().waitFor({ state: 'detached' });
+    expect(problems).toEqual([]);
+  });
+
+  test('a pane that failed to render gets another try when another scenario opens', async () => {
     const page = await openAt(300, 'failures/leader-crash', WIDE);
     // The list of events observes its size, so it throws while there's no ResizeObserver to be had.
     await showEvents(page);
@@ -142,17 +138,15 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.getByRole('alert').count()).toBe(0);
   });
 
-  inFullRun(() => {
-    test("the console's error gives an example in zkCli syntax", async () => {
-      const page = await openAt(600, 'basics/first-steps', WIDE);
-      await showConsole(page);
-      await page.getByRole('textbox', { name: /^Command for/ }).fill('crate /a x');
-      await page.keyboard.press('Enter');
-      await page.getByText('For example: create /a x').waitFor();
-    });
+  test("the console's error gives an example in zkCli syntax", { tags: ['full'] }, async () => {
+    const page = await openAt(600, 'basics/first-steps', WIDE);
+    await showConsole(page);
+    await page.getByRole('textbox', { name: /^Command for/ }).fill('crate /a x');
+    await page.keyboard.press('Enter');
+    await page.getByText('For example: create /a x').waitFor();
   });
 
-  test('events can be searched, name their causes, and follow the cursor until the user scrolls', INTERACTS, async () => {
+  test('events can be searched, name their causes, and follow the cursor until the user scrolls', async () => {
     const page = await openAt(100, 'failures/leader-crash', WIDE);
     await showEvents(page);
     await page.getByRole('searchbox', { name: EVENTS_TEXT.search }).fill('s2 commits 2.1');

@@ -2,11 +2,9 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { INTERACTS, SCANS } from './long-reasons.ts';
 import { atEvent, eventOf, region, runCommand, server, showLanes, titled, workbench } from './workbench.ts';
 import { RESULT_TEXT } from '../../web/text/fault-result.ts';
 
@@ -18,7 +16,7 @@ const pictureHeight = async (page: Page): Promise<number> => (await page.locator
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt, problems } = workbench(chromium);
 
-  test('on a laptop, the strip shows a fault, its outage, and who leads, and a click on it seeks', SCANS, async () => {
+  test('on a laptop, the strip shows a fault, its outage, and who leads, and a click on it seeks', async () => {
     const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
     await button(page, 'Isolate the leader').click();
     await runCommand(page, '40s');
@@ -35,8 +33,10 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('the lanes unfold with Metrics as their second tab, keep the focus, and stay unfolded after a reload', async () => {
+  test(
+    'the lanes unfold with Metrics as their second tab, keep the focus, and stay unfolded after a reload',
+    { tags: ['full'] },
+    async () => {
       const page = await openAt(650, 'failures/leader-crash', LAPTOP);
       await button(page, 'Timeline').press('Enter');
       await page.getByRole('tab', { name: 'Lanes' }).press('ArrowRight');
@@ -48,27 +48,27 @@ suite('browser', findChromium(), (chromium) => {
       await region(page, 'Timeline').getByText('Leader, epoch 1').waitFor();
       await button(page, 'Timeline').click();
       await page.locator('.strip').waitFor();
-    });
+    },
+  );
 
-    test('a larger window has a larger picture with larger cards, and its lanes stay folded', async () => {
-      const page = await openAt(900, 'basics/election-of-five', LAPTOP);
-      const cardWidth = async (): Promise<number> => (await server(page, 's1').boundingBox())!.width;
-      const first = await cardWidth();
-      for (const [width, height] of [
-        [1440, 779],
-        [1440, 790],
-        [1920, 950],
-      ] as const) {
-        const before = await pictureHeight(page);
-        await page.setViewportSize({ width, height });
-        await expect.poll(() => pictureHeight(page)).toBeGreaterThan(before);
-      }
-      await expect.poll(cardWidth).toBeGreaterThan(1.3 * first);
-      expect(await page.locator('.lanes').count()).toBe(0);
-    });
+  test('a larger window has a larger picture with larger cards, and its lanes stay folded', { tags: ['full'] }, async () => {
+    const page = await openAt(900, 'basics/election-of-five', LAPTOP);
+    const cardWidth = async (): Promise<number> => (await server(page, 's1').boundingBox())!.width;
+    const first = await cardWidth();
+    for (const [width, height] of [
+      [1440, 779],
+      [1440, 790],
+      [1920, 950],
+    ] as const) {
+      const before = await pictureHeight(page);
+      await page.setViewportSize({ width, height });
+      await expect.poll(() => pictureHeight(page)).toBeGreaterThan(before);
+    }
+    await expect.poll(cardWidth).toBeGreaterThan(1.3 * first);
+    expect(await page.locator('.lanes').count()).toBe(0);
   });
 
-  test('after a fault, the bar offers its repair and the next fault, and the strip leads back to the start', INTERACTS, async () => {
+  test('after a fault, the bar offers its repair and the next fault, and the strip leads back to the start', async () => {
     const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
     await button(page, 'Kill the leader').click();
     await button(page, 'Start: Down s3').getByText('Start').waitFor();
@@ -79,31 +79,33 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.strip').getByText('Down s3').waitFor();
   });
 
-  inFullRun(() => {
-    test('an embedded timeline shows its lanes at any height', async () => {
-      const embedded = await open('?embed=timeline,metrics#s=failures/leader-crash&seed=1&e=650', LAPTOP);
-      await embedded.locator('.lanes').waitFor();
-      await embedded.locator('.metrics-plot').waitFor();
-    });
+  test('an embedded timeline shows its lanes at any height', { tags: ['full'] }, async () => {
+    const embedded = await open('?embed=timeline,metrics#s=failures/leader-crash&seed=1&e=650', LAPTOP);
+    await embedded.locator('.lanes').waitFor();
+    await embedded.locator('.metrics-plot').waitFor();
+  });
 
-    test("a bug's steps are on the strip, and its run bar fits at every width", async () => {
-      const page = await openAt(880, 'bugs/zookeeper-4643', LAPTOP);
-      await page
-        .locator('.strip')
-        .getByRole('button', { name: /^Step 1:/ })
-        .click();
-      await expect.poll(() => eventOf(page)).toBeLessThan(880);
-      await runCommand(page, 'event 880');
-      await atEvent(page, 880);
-      await showLanes(page);
-      for (const width of [1366, 1100, 840]) {
-        await page.setViewportSize({ width, height: 650 });
-        for (const bar of ['.run-bar', '.timeline'])
-          await expect.poll(() => page.locator(bar).evaluate((of) => of.scrollWidth - of.clientWidth)).toBe(0);
-      }
-    });
+  test("a bug's steps are on the strip, and its run bar fits at every width", { tags: ['full'] }, async () => {
+    const page = await openAt(880, 'bugs/zookeeper-4643', LAPTOP);
+    await page
+      .locator('.strip')
+      .getByRole('button', { name: /^Step 1:/ })
+      .click();
+    await expect.poll(() => eventOf(page)).toBeLessThan(880);
+    await runCommand(page, 'event 880');
+    await atEvent(page, 880);
+    await showLanes(page);
+    for (const width of [1366, 1100, 840]) {
+      await page.setViewportSize({ width, height: 650 });
+      for (const bar of ['.run-bar', '.timeline'])
+        await expect.poll(() => page.locator(bar).evaluate((of) => of.scrollWidth - of.clientWidth)).toBe(0);
+    }
+  });
 
-    test('on a laptop, a comparison with the fix shows its consequences without scrolling, and one znode on both sides', async () => {
+  test(
+    'on a laptop, a comparison with the fix shows its consequences without scrolling, and one znode on both sides',
+    { tags: ['full'] },
+    async () => {
       const page = await open('#s=bugs/zookeeper-4643', LAPTOP);
       await button(page, 'Compare with the fix').click();
       const last = page.locator('.compare-differences tbody tr').last();
@@ -111,15 +113,15 @@ suite('browser', findChromium(), (chromium) => {
       const [row, bar] = [await last.boundingBox(), await region(page, 'Timeline').boundingBox()];
       expect(row!.y + row!.height).toBeLessThan(bar!.y);
       await expect.poll(() => page.locator('.compare-stage .subject-znode b').allTextContents()).toEqual(Array(6).fill('/a'));
-    });
+    },
+  );
 
-    test('selected servers lose power together, and the palette offers another tickTime', async () => {
-      const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
-      for (const name of ['s1', 's2']) await server(page, name).click({ modifiers: ['Shift'] });
-      await button(page, 'Cut power').click();
-      await page.locator('.strip').getByText('Power off s1 and s2').waitFor();
-      await runCommand(page, 'tickTime');
-      await titled(page, /tickTime/).waitFor();
-    });
+  test('selected servers lose power together, and the palette offers another tickTime', { tags: ['full'] }, async () => {
+    const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
+    for (const name of ['s1', 's2']) await server(page, name).click({ modifiers: ['Shift'] });
+    await button(page, 'Cut power').click();
+    await page.locator('.strip').getByText('Power off s1 and s2').waitFor();
+    await runCommand(page, 'tickTime');
+    await titled(page, /tickTime/).waitFor();
   });
 });

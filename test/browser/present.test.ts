@@ -3,10 +3,8 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { INTERACTS } from './long-reasons.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { dropText, eventOf, saveScreenshot, region, workbench } from './workbench.ts';
 
@@ -14,27 +12,25 @@ suite('browser', findChromium(), (chromium) => {
   const { open, openAt, problems } = workbench(chromium);
   const title = (page: Page, name: string | RegExp) => page.getByRole('heading', { level: 1, name });
 
-  inFullRun(() => {
-    test('a scenario opens with its question and the points to watch for', async () => {
-      const page = await open('#s=failures/leader-crash');
-      await page.getByRole('button', { name: 'Play the scenario' }).waitFor();
-      await page.keyboard.press('f');
-      await page.locator('[data-slide=question]').waitFor();
-      expect(await page.locator('.present-words li').count()).toBe(3);
-      await saveScreenshot(page, 'present-question');
-      expect(await accessibilityViolations(page)).toEqual([]);
-    });
-
-    test('a point names its subject and its server', async () => {
-      const page = await open('#s=failures/half-done-write-lost');
-      await page.getByRole('button', { name: 'Play the scenario' }).waitFor();
-      await page.keyboard.press('f');
-      await page.locator('.present-words li', { hasText: 'The write: s3 restarts with the write in its log.' }).waitFor();
-      await saveScreenshot(page, 'present-points');
-    });
+  test('a scenario opens with its question and the points to watch for', { tags: ['full'] }, async () => {
+    const page = await open('#s=failures/leader-crash');
+    await page.getByRole('button', { name: 'Play the scenario' }).waitFor();
+    await page.keyboard.press('f');
+    await page.locator('[data-slide=question]').waitFor();
+    expect(await page.locator('.present-words li').count()).toBe(3);
+    await saveScreenshot(page, 'present-question');
+    expect(await accessibilityViolations(page)).toEqual([]);
   });
 
-  test("Story names the servers in a guide's question, points, and answer", INTERACTS, async () => {
+  test('a point names its subject and its server', { tags: ['full'] }, async () => {
+    const page = await open('#s=failures/half-done-write-lost');
+    await page.getByRole('button', { name: 'Play the scenario' }).waitFor();
+    await page.keyboard.press('f');
+    await page.locator('.present-words li', { hasText: 'The write: s3 restarts with the write in its log.' }).waitFor();
+    await saveScreenshot(page, 'present-points');
+  });
+
+  test("Story names the servers in a guide's question, points, and answer", async () => {
     const page = await open('#s=failures/half-done-write-lost', { reducedMotion: 'reduce' });
     await page.locator('.story-point', { hasText: 's3 restarts with the write in its log.' }).waitFor();
 
@@ -45,7 +41,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('Not s3.', { exact: true }).waitFor();
   });
 
-  test('a scenario with only a question and an answer opens with one and ends with the other', INTERACTS, async () => {
+  test('a scenario with only a question and an answer opens with one and ends with the other', async () => {
     const page = await open('#s=failures/leader-crash', { reducedMotion: 'reduce' });
     await page.getByRole('button', { name: 'Play the scenario' }).waitFor();
     await dropText(page, readFileSync('test/kept/course-1/slow-follower.yaml', 'utf8'));
@@ -58,42 +54,40 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('a remote steps through the violation to the answers and back', async () => {
-      const page = await openAt(865, 'bugs/zookeeper-4643');
-      await page.keyboard.press('f');
-      const goOnTo = async (slide: string): Promise<void> => {
-        while ((await page.locator(`[data-slide=${slide}]`).count()) === 0) {
-          const shown = async (): Promise<string> => `${await eventOf(page)} ${await page.locator('.present').getAttribute('data-slide')}`;
-          const before = await shown();
-          await page.keyboard.press('PageDown');
-          await expect.poll(shown).not.toBe(before);
-        }
-      };
-      await goOnTo('violation');
-      await title(page, /write was lost/).waitFor();
-      expect(await page.locator('.present-words li').count()).toBeGreaterThanOrEqual(3);
-      await saveScreenshot(page, 'present-violation');
-      await goOnTo('answers');
-      await title(page, 'Save the log first, then the epoch.').waitFor();
-      await page.keyboard.press('PageUp');
-      await title(page, /write was lost/).waitFor();
-      expect(problems).toEqual([]);
-    });
+  test('a remote steps through the violation to the answers and back', { tags: ['full'] }, async () => {
+    const page = await openAt(865, 'bugs/zookeeper-4643');
+    await page.keyboard.press('f');
+    const goOnTo = async (slide: string): Promise<void> => {
+      while ((await page.locator(`[data-slide=${slide}]`).count()) === 0) {
+        const shown = async (): Promise<string> => `${await eventOf(page)} ${await page.locator('.present').getAttribute('data-slide')}`;
+        const before = await shown();
+        await page.keyboard.press('PageDown');
+        await expect.poll(shown).not.toBe(before);
+      }
+    };
+    await goOnTo('violation');
+    await title(page, /write was lost/).waitFor();
+    expect(await page.locator('.present-words li').count()).toBeGreaterThanOrEqual(3);
+    await saveScreenshot(page, 'present-violation');
+    await goOnTo('answers');
+    await title(page, 'Save the log first, then the epoch.').waitFor();
+    await page.keyboard.press('PageUp');
+    await title(page, /write was lost/).waitFor();
+    expect(problems).toEqual([]);
+  });
 
-    test('the narration is large and above the stage, arrow keys step, and F returns to the workbench', async () => {
-      const page = await openAt(650, 'basics/first-steps', { viewport: { width: 1024, height: 768 } });
-      await page.keyboard.press('f');
-      const sentence = page.locator('.present-words h1');
-      const [words, stage] = [(await sentence.boundingBox())!, (await page.locator('.live-scene').boundingBox())!];
-      expect(words.y + words.height).toBeLessThanOrEqual(stage.y);
-      expect(await sentence.evaluate((heading) => parseFloat(getComputedStyle(heading).fontSize))).toBeGreaterThan(32);
-      expect(stage.height).toBeGreaterThan(600);
-      await page.keyboard.press('ArrowLeft');
-      await expect.poll(() => eventOf(page)).toBeLessThan(650);
-      await saveScreenshot(page, 'present-run');
-      await page.keyboard.press('f');
-      await region(page, 'Logs').waitFor();
-    });
+  test('the narration is large and above the stage, arrow keys step, and F returns to the workbench', { tags: ['full'] }, async () => {
+    const page = await openAt(650, 'basics/first-steps', { viewport: { width: 1024, height: 768 } });
+    await page.keyboard.press('f');
+    const sentence = page.locator('.present-words h1');
+    const [words, stage] = [(await sentence.boundingBox())!, (await page.locator('.live-scene').boundingBox())!];
+    expect(words.y + words.height).toBeLessThanOrEqual(stage.y);
+    expect(await sentence.evaluate((heading) => parseFloat(getComputedStyle(heading).fontSize))).toBeGreaterThan(32);
+    expect(stage.height).toBeGreaterThan(600);
+    await page.keyboard.press('ArrowLeft');
+    await expect.poll(() => eventOf(page)).toBeLessThan(650);
+    await saveScreenshot(page, 'present-run');
+    await page.keyboard.press('f');
+    await region(page, 'Logs').waitFor();
   });
 });

@@ -1,17 +1,15 @@
 // The Protocol pane, the broken rule in explanations, and the Zab page.
 
 import { expect, test } from 'vitest';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { SCANS } from './long-reasons.ts';
 import { atEvent, titled, workbench, showProtocol } from './workbench.ts';
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
 
-  test('clicking a rule jumps to its next firing, and shows its conditions with their values', SCANS, async () => {
+  test('clicking a rule jumps to its next firing, and shows its conditions with their values', async () => {
     const page = await bench.openAt(694, 'bugs/zookeeper-4643');
     await showProtocol(page);
     await page.locator('.protocol [aria-current=true]', { hasText: 'chooseHistory' }).waitFor();
@@ -23,22 +21,24 @@ suite('browser', findChromium(), (chromium) => {
     expect(bench.problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test("a bug's step has the broken condition, which links to the run and to the Zab page", async () => {
-      const page = await bench.open('#bug=ZOOKEEPER-4643');
-      const step = page.locator('.bug-card', { hasText: 'saves its epoch' });
-      await step.locator('.broken-rule .firing-broken', { hasText: "the leader's history is already on its disk" }).waitFor();
-      await page.getByRole('link', { name: /s1 breaks a rule of Zab/ }).click();
-      await atEvent(page, 713);
-      await showProtocol(page);
-      await page.locator('.protocol .firing-broken', { hasText: 'ends at 1.3, and its own ends at 1.2' }).waitFor();
-      await page.goBack();
-      await page.getByRole('link', { name: 'See this condition on the Zab page' }).click();
-      await page.getByRole('heading', { name: /Without “the leader's history is already on its disk”/ }).waitFor();
-      expect(bench.problems).toEqual([]);
-    });
+  test("a bug's step has the broken condition, which links to the run and to the Zab page", { tags: ['full'] }, async () => {
+    const page = await bench.open('#bug=ZOOKEEPER-4643');
+    const step = page.locator('.bug-card', { hasText: 'saves its epoch' });
+    await step.locator('.broken-rule .firing-broken', { hasText: "the leader's history is already on its disk" }).waitFor();
+    await page.getByRole('link', { name: /s1 breaks a rule of Zab/ }).click();
+    await atEvent(page, 713);
+    await showProtocol(page);
+    await page.locator('.protocol .firing-broken', { hasText: 'ends at 1.3, and its own ends at 1.2' }).waitFor();
+    await page.goBack();
+    await page.getByRole('link', { name: 'See this condition on the Zab page' }).click();
+    await page.getByRole('heading', { name: /Without “the leader's history is already on its disk”/ }).waitFor();
+    expect(bench.problems).toEqual([]);
+  });
 
-    test('switching off a condition plays a run that pauses at the forbidden step, ends in harm, and links to the bug', async () => {
+  test(
+    'switching off a condition plays a run that pauses at the forbidden step, ends in harm, and links to the bug',
+    { tags: ['full'] },
+    async () => {
       const page = await bench.open('#zab', { reducedMotion: 'reduce' });
       await titled(page, 'Zab on one page').waitFor();
       const marks = (hasText: string): Promise<number> => page.locator('.zab-condition', { hasText }).locator('.zab-has-run').count();
@@ -60,6 +60,6 @@ suite('browser', findChromium(), (chromium) => {
       await page.locator('.zab-condition', { hasText: 'someone proposed the epoch' }).click();
       await page.getByText('No failing run is known.').waitFor();
       expect(bench.problems).toEqual([]);
-    });
-  });
+    },
+  );
 });

@@ -16,13 +16,11 @@ import { clicksOf } from '../../web/worker/branches.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { frameAt } from '../../web/worker/frame.ts';
-import { longBecause } from '../support/long-test.ts';
 import { suite } from '../support/suites.ts';
 import { playRandom, randomRun, type RandomRun } from '../support/random-run.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
 import { NOTHING } from '../web/moment.ts';
 import { findChromium } from './chromium.ts';
-import { INTERACTS } from './long-reasons.ts';
 import { workbench } from './workbench.ts';
 import { withSeed } from '../../src/scenario/edit-entry.ts';
 import { repeats } from '../support/sample.ts';
@@ -81,7 +79,7 @@ const LESSON_WITH_BUGS: RandomRun = {
   back: 1,
 };
 
-test('links and files reproduce random runs event for event', longBecause('it runs each random run four times'), async () => {
+test('links and files reproduce random runs event for event', async () => {
   let clicked = 0;
   const again = fc.asyncProperty(randomRun(fc), async (run) => {
     const { fragment, session, text } = await linkOfRun(run, run.back % 2 === 0);
@@ -109,7 +107,7 @@ test('links and files reproduce random runs event for event', longBecause('it ru
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
 
-  test('the page reproduces random runs from their links and writes the same links', INTERACTS, async () => {
+  test('the page reproduces random runs from their links and writes the same links', async () => {
     const page = await bench.openAt(1);
     for (const run of fc.sample(randomRun(fc), { numRuns: repeats(6, 3), seed: 4 })) {
       const { fragment, session } = await linkOfRun(run, true);

@@ -1,16 +1,14 @@
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { INTERACTS } from './long-reasons.ts';
 import { runCommand, titled, workbench } from './workbench.ts';
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
 
-  test("the header's search opens the manual, and the manual's search opens a lesson", INTERACTS, async () => {
+  test("the header's search opens the manual, and the manual's search opens a lesson", async () => {
     const page = await bench.open('#docs=tutorial');
     const box = page.getByRole('searchbox', { name: 'Search the docs' });
     await box.fill('quorum');
@@ -23,7 +21,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(bench.problems).toEqual([]);
   });
 
-  test('Back returns to the results, from the manual, an overview, or a lesson', INTERACTS, async () => {
+  test('Back returns to the results, from the manual, an overview, or a lesson', async () => {
     const page = await bench.open('#docs=tutorial');
     const box = page.getByRole('searchbox', { name: 'Search the docs' });
     for (const [query, opened] of [
@@ -48,34 +46,32 @@ suite('browser', findChromium(), (chromium) => {
     expect(bench.problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('a result opens at its term, rule, or row, and a ticket that is missing is called that', async () => {
-      const page = await bench.open('#docs=tutorial');
-      const box = page.getByRole('searchbox', { name: 'Search the docs' });
-      const expectFound = async (text: string): Promise<void> => {
-        const place = page.locator('[data-found]', { hasText: text });
-        await place.waitFor();
-        const isInView = await place.evaluate((element) => {
-          const { top, bottom } = element.getBoundingClientRect();
-          return top >= 0 && bottom <= innerHeight;
-        });
-        expect([text, isInView, await page.locator('.error').count()]).toEqual([text, true, 0]);
-      };
+  test('a result opens at its term, rule, or row, and a ticket that is missing is called that', { tags: ['full'] }, async () => {
+    const page = await bench.open('#docs=tutorial');
+    const box = page.getByRole('searchbox', { name: 'Search the docs' });
+    const expectFound = async (text: string): Promise<void> => {
+      const place = page.locator('[data-found]', { hasText: text });
+      await place.waitFor();
+      const isInView = await place.evaluate((element) => {
+        const { top, bottom } = element.getBoundingClientRect();
+        return top >= 0 && bottom <= innerHeight;
+      });
+      expect([text, isInView, await page.locator('.error').count()]).toEqual([text, true, 0]);
+    };
 
-      await box.fill('ZOOKEEPER-706');
-      await page.getByText("ZOOKEEPER-706 isn't modeled").waitFor();
-      await box.fill('what is a zxid');
-      await page.getByRole('article').getByRole('link').first().click();
-      await expectFound('A transaction ID');
-      await runCommand(page, 'single system image', /^Single system image/);
-      await expectFound('never sees older data');
-      await runCommand(page, 'A server stops serving clients', /^A server stops serving clients/);
-      await expectFound('A server stops serving clients');
-      expect(bench.problems).toEqual([]);
-    });
+    await box.fill('ZOOKEEPER-706');
+    await page.getByText("ZOOKEEPER-706 isn't modeled").waitFor();
+    await box.fill('what is a zxid');
+    await page.getByRole('article').getByRole('link').first().click();
+    await expectFound('A transaction ID');
+    await runCommand(page, 'single system image', /^Single system image/);
+    await expectFound('never sees older data');
+    await runCommand(page, 'A server stops serving clients', /^A server stops serving clients/);
+    await expectFound('A server stops serving clients');
+    expect(bench.problems).toEqual([]);
   });
 
-  test('a link from another site opens in both boxes without contacting it, and Share says so', INTERACTS, async () => {
+  test('a link from another site opens in both boxes without contacting it, and Share says so', async () => {
     let connections = 0;
     const other = createServer((socket) => ((connections += 1), socket.destroy())).listen(0, '127.0.0.1');
     onTestFinished(() => void other.close());

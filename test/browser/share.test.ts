@@ -7,10 +7,8 @@ import { readLink } from '../../src/cli/io/link.ts';
 import { simulate, type Violation } from '../../src/index.ts';
 import { checkpointEvents, findDivergenceFromLink, type RunLink } from '../../src/scenario/link.ts';
 import { readFragment, writeFragment } from '../../src/scenario/share/fragment.ts';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { EDITS, INTERACTS, RELOADS, SCANS } from './long-reasons.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { serveFolder } from './static-host.ts';
 import {
@@ -138,7 +136,7 @@ suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
   const { open, openAt, problems } = bench;
 
-  test('a shared link, iframe, command, and file all describe the same run', SCANS, async () => {
+  test('a shared link, iframe, command, and file all describe the same run', async () => {
     const page = await openAt(650);
     await chooseAction(page, 's2', /^Kill/);
     await server(page, 's2', 'Down').waitFor();
@@ -174,37 +172,35 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('a run shared by a program opens at its violation', async () => {
-      const sim = simulate({ clients: ['alice'] });
-      let isOver = false;
-      sim.always('It is never over', () => !isOver);
-      const { link, scenario, event } = await sim
-        .run(async () => {
-          await sim.clients['alice']?.create('/a');
-          isOver = true;
-          await sim.sleep(10);
-        })
-        .then(
-          () => expect.fail('the property holds'),
-          (error: unknown) => error as Violation,
-        );
-      const linked = await bench.open(link.slice(link.indexOf('#')));
-      const dropped = await bench.openAt(1);
-      await dropText(dropped, scenario);
-      for (const page of [linked, dropped]) {
-        await atEvent(page, event);
-        await page.locator('.notices').getByText('It is never over').waitFor();
-        await showInvariants(page);
-        const broken = page.locator('.invariants-violated');
-        expect(await broken.innerText()).toContain('It is never over');
-      }
-      await saveScreenshot(linked, 'mark');
-      expect(bench.problems).toEqual([]);
-    });
+  test('a run shared by a program opens at its violation', { tags: ['full'] }, async () => {
+    const sim = simulate({ clients: ['alice'] });
+    let isOver = false;
+    sim.always('It is never over', () => !isOver);
+    const { link, scenario, event } = await sim
+      .run(async () => {
+        await sim.clients['alice']?.create('/a');
+        isOver = true;
+        await sim.sleep(10);
+      })
+      .then(
+        () => expect.fail('the property holds'),
+        (error: unknown) => error as Violation,
+      );
+    const linked = await bench.open(link.slice(link.indexOf('#')));
+    const dropped = await bench.openAt(1);
+    await dropText(dropped, scenario);
+    for (const page of [linked, dropped]) {
+      await atEvent(page, event);
+      await page.locator('.notices').getByText('It is never over').waitFor();
+      await showInvariants(page);
+      const broken = page.locator('.invariants-violated');
+      expect(await broken.innerText()).toContain('It is never over');
+    }
+    await saveScreenshot(linked, 'mark');
+    expect(bench.problems).toEqual([]);
   });
 
-  test('the built page works from any server directory under its security policy and makes no third-party requests', RELOADS, async () => {
+  test('the built page works from any server directory under its security policy and makes no third-party requests', async () => {
     const served = await serveFolder(bench.outDir, '/some/deep/path/');
     try {
       const context = await bench.browser.newContext({ viewport: { width: 1280, height: 800 } });
@@ -252,7 +248,7 @@ suite('browser', findChromium(), (chromium) => {
     }
   });
 
-  test('content from a link or file is always rendered as text', EDITS, async () => {
+  test('content from a link or file is always rendered as text', async () => {
     const evil = '"><img src=x onerror="document.title=\'owned\'"><script>document.title="owned"</script>';
     const text = `name: ${JSON.stringify(evil)}\nabout: ${JSON.stringify(evil)}\nclients: [alice]\nscript:\n  - until: all serving\n  - say: ${JSON.stringify(evil)}\n`;
     const hostile = await writeFragment({
@@ -285,7 +281,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('which doesn’t exist').waitFor();
   });
 
-  test("the browser's Back button returns to the previous scenario at the event where it was left", INTERACTS, async () => {
+  test("the browser's Back button returns to the previous scenario at the event where it was left", async () => {
     const page = await openAt(650, 'failures/leader-crash');
     await page.waitForFunction(() => location.hash.includes('&e=650&'));
     const entries = (): Promise<number> => page.evaluate(() => history.length);
@@ -307,7 +303,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test('over plain HTTP, where there is no clipboard, the link is selected for manual copying', RELOADS, async () => {
+  test('over plain HTTP, where there is no clipboard, the link is selected for manual copying', async () => {
     const context = await bench.browser.newContext();
     const elsewhere = 'http://classroom.example/';
     await context.route(`${elsewhere}**`, async (route) => {
@@ -330,25 +326,23 @@ suite('browser', findChromium(), (chromium) => {
     expect(await selected()).toMatch(/^npx zablab run/);
   });
 
-  inFullRun(() => {
-    test('a link from another version says so and shows where its run diverges', async () => {
-      const page = await openAt(320);
-      const marks = ['0000'];
-      const made = { ...plain, choices: { seed: '1' }, event: 320, hash: '0123456789abcdef' };
-      await page.goto(bench.address + (await writeFragment({ ...made, engine: '9.9.9', marks })));
-      await page.getByText(SHARED_LINK_TEXT.otherRun).waitFor();
-      await page.getByText('The two runs have diverged by event 20. The link is from version 9.9.9').waitFor();
-      // The page for comparing runs also compares a link's run with the same run in this version.
-      await page.getByRole('button', { name: 'Show where they diverge' }).click();
-      await page.getByRole('heading', { name: LINK_DIVERGENCE_TEXT.question }).waitFor();
-      const hash = await page.locator('.page').getAttribute('data-hash');
-      await page.goto(bench.address + (await writeFragment({ ...made, hash, engine: '9.9.9' })));
-      await page.getByText('The two runs are identical up to event 320').waitFor();
-      await saveScreenshot(page, 'share-version');
-    });
+  test('a link from another version says so and shows where its run diverges', { tags: ['full'] }, async () => {
+    const page = await openAt(320);
+    const marks = ['0000'];
+    const made = { ...plain, choices: { seed: '1' }, event: 320, hash: '0123456789abcdef' };
+    await page.goto(bench.address + (await writeFragment({ ...made, engine: '9.9.9', marks })));
+    await page.getByText(SHARED_LINK_TEXT.otherRun).waitFor();
+    await page.getByText('The two runs have diverged by event 20. The link is from version 9.9.9').waitFor();
+    // The page for comparing runs also compares a link's run with the same run in this version.
+    await page.getByRole('button', { name: 'Show where they diverge' }).click();
+    await page.getByRole('heading', { name: LINK_DIVERGENCE_TEXT.question }).waitFor();
+    const hash = await page.locator('.page').getAttribute('data-hash');
+    await page.goto(bench.address + (await writeFragment({ ...made, hash, engine: '9.9.9' })));
+    await page.getByText('The two runs are identical up to event 320').waitFor();
+    await saveScreenshot(page, 'share-version');
   });
 
-  test("a recorded session shows its clients and description, and its link restores the user's actions", RELOADS, async () => {
+  test("a recorded session shows its clients and description, and its link restores the user's actions", async () => {
     const page = await openAt(1);
     await dropText(page, readFileSync('test/kept/lock-expired.ndjson', 'utf8'));
     const client = (state: string): RegExp => new RegExp(`^(client )?127\\.0\\.0\\.1:51806 ${state}`);
@@ -370,82 +364,80 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('a file dropped on the page runs, and an invalid scenario is rejected with a message', async () => {
-      const page = await openAt(100);
-      const drop = (name: string, content: string | number[]): Promise<void> =>
-        page.evaluate(
-          ([called, made]) => {
-            const data = new DataTransfer();
-            data.items.add(new File([typeof made === 'string' ? made : new Uint8Array(made)], called));
-            document.querySelector('main')?.dispatchEvent(new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }));
-          },
-          [name, content] as const,
-        );
-      await drop('five.yaml', 'name: Five\nensemble: { servers: 5 }\n');
-      await server(page, 's5').waitFor();
-      await drop('picture.png', [0x89, 0x50, 0x4e, 0x47, 0, 0xff]);
-      await page.getByText("picture.png isn't UTF-8 text").waitFor();
-      await drop('huge.yaml', 'x'.repeat(1_000_001));
-      await page.getByText('huge.yaml is 1001 kB').waitFor();
-      await server(page, 's5').waitFor();
-      await drop('none.yaml', '{ not: [a scenario');
-      await page.getByText('The panes show the last valid run.').waitFor();
-      // The invalid scenario can be corrected in the editor, and the open run continues.
-      await page.getByRole('textbox', { name: 'Scenario (YAML)' }).getByText('{ not: [a scenario', { exact: true }).waitFor();
-      await server(page, 's5').waitFor();
-      await page.getByRole('slider', { name: 'Event' }).fill('50');
-      await atEvent(page, 50);
-      await page.evaluate(() => (location.hash = '#s=basics/no-such'));
-      await page.getByText(SHARED_LINK_TEXT.cannotOpen).waitFor();
-      await page.waitForFunction(() => location.hash.startsWith('#k='));
-      await atEvent(page, 50);
-      await drop('three.yaml', 'name: Three\n');
-      await server(page, 's5').waitFor({ state: 'detached' });
-      expect(await page.locator('.notice').count()).toBe(0);
-    });
+  test('a file dropped on the page runs, and an invalid scenario is rejected with a message', { tags: ['full'] }, async () => {
+    const page = await openAt(100);
+    const drop = (name: string, content: string | number[]): Promise<void> =>
+      page.evaluate(
+        ([called, made]) => {
+          const data = new DataTransfer();
+          data.items.add(new File([typeof made === 'string' ? made : new Uint8Array(made)], called));
+          document.querySelector('main')?.dispatchEvent(new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }));
+        },
+        [name, content] as const,
+      );
+    await drop('five.yaml', 'name: Five\nensemble: { servers: 5 }\n');
+    await server(page, 's5').waitFor();
+    await drop('picture.png', [0x89, 0x50, 0x4e, 0x47, 0, 0xff]);
+    await page.getByText("picture.png isn't UTF-8 text").waitFor();
+    await drop('huge.yaml', 'x'.repeat(1_000_001));
+    await page.getByText('huge.yaml is 1001 kB').waitFor();
+    await server(page, 's5').waitFor();
+    await drop('none.yaml', '{ not: [a scenario');
+    await page.getByText('The panes show the last valid run.').waitFor();
+    // The invalid scenario can be corrected in the editor, and the open run continues.
+    await page.getByRole('textbox', { name: 'Scenario (YAML)' }).getByText('{ not: [a scenario', { exact: true }).waitFor();
+    await server(page, 's5').waitFor();
+    await page.getByRole('slider', { name: 'Event' }).fill('50');
+    await atEvent(page, 50);
+    await page.evaluate(() => (location.hash = '#s=basics/no-such'));
+    await page.getByText(SHARED_LINK_TEXT.cannotOpen).waitFor();
+    await page.waitForFunction(() => location.hash.startsWith('#k='));
+    await atEvent(page, 50);
+    await drop('three.yaml', 'name: Three\n');
+    await server(page, 's5').waitFor({ state: 'detached' });
+    expect(await page.locator('.notice').count()).toBe(0);
+  });
 
-    test('the run and each pane can be downloaded as files', async () => {
-      const page = await openAt(650);
-      await page.getByRole('button', { name: 'Share', exact: true }).click();
-      await page.getByText(SHARE_TEXT.more).click();
-      const saved = async (name: string): Promise<Buffer> => {
-        const button = page.getByRole('dialog').getByRole('button', { name, exact: true });
-        const [file] = await Promise.all([page.waitForEvent('download'), button.click()]);
-        return readFileSync(await file.path());
-      };
-      expect(String(await saved(EXPORT_TEXT.files['space-time.svg']))).toMatch(/^<svg .*First steps/s);
-      expect(String(await saved(EXPORT_TEXT.files['shiviz.log']))).toContain('(?<host>');
-      expect(JSON.parse(String(await saved(EXPORT_TEXT.files['trace.ndjson'])).split('\n', 1)[0]!)).toMatchObject({
-        formatVersion: 1,
-        seed: '1',
-      });
-      await page.getByRole('combobox', { name: EXPORT_TEXT.pane }).selectOption('Ensemble');
-      // The exported SVG renders without the page and its styles.
-      const elsewhere = await bench.browser.newPage();
-      await elsewhere.setContent(String(await saved('SVG')));
-      await elsewhere.getByText('Leader', { exact: true }).waitFor();
-      // In a window the size of the exported image, every element has the same position and font as in the page.
-      await page.keyboard.press('Escape');
-      const panel = region(page, 'Logs');
-      await panel.locator('[role=gridcell]').first().waitFor();
-      const { x, y, width, height } = (await panel.boundingBox())!;
-      await page.getByRole('button', { name: 'Share', exact: true }).click();
-      await page.getByRole('combobox', { name: EXPORT_TEXT.pane }).selectOption('Logs');
-      await elsewhere.setViewportSize({ width: Math.ceil(width), height: Math.ceil(height) });
-      await elsewhere.setContent(`<!doctype html><style>body { margin: 0 }</style>${String(await saved('SVG'))}`);
-      await elsewhere.evaluate(async () => void (document.body.offsetWidth, await document.fonts.ready));
-      const partsOf = (root: Page): Promise<readonly (readonly [string, number, number])[]> =>
-        root.locator('.pane-logs :is(button, canvas, img, td, li)').evaluateAll((parts) =>
-          parts.map((part) => {
-            const { left, top } = part.getBoundingClientRect();
-            return [getComputedStyle(part).fontFamily, left, top] as const;
-          }),
-        );
-      const near = (place: number): unknown => expect.closeTo(place, 0);
-      const shown = (await partsOf(page)).map(([font, left, top]) => [font, near(left - x), near(top - y)]);
-      expect(await partsOf(elsewhere)).toEqual(shown);
-      expect(problems).toEqual([]);
+  test('the run and each pane can be downloaded as files', { tags: ['full'] }, async () => {
+    const page = await openAt(650);
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
+    await page.getByText(SHARE_TEXT.more).click();
+    const saved = async (name: string): Promise<Buffer> => {
+      const button = page.getByRole('dialog').getByRole('button', { name, exact: true });
+      const [file] = await Promise.all([page.waitForEvent('download'), button.click()]);
+      return readFileSync(await file.path());
+    };
+    expect(String(await saved(EXPORT_TEXT.files['space-time.svg']))).toMatch(/^<svg .*First steps/s);
+    expect(String(await saved(EXPORT_TEXT.files['shiviz.log']))).toContain('(?<host>');
+    expect(JSON.parse(String(await saved(EXPORT_TEXT.files['trace.ndjson'])).split('\n', 1)[0]!)).toMatchObject({
+      formatVersion: 1,
+      seed: '1',
     });
+    await page.getByRole('combobox', { name: EXPORT_TEXT.pane }).selectOption('Ensemble');
+    // The exported SVG renders without the page and its styles.
+    const elsewhere = await bench.browser.newPage();
+    await elsewhere.setContent(String(await saved('SVG')));
+    await elsewhere.getByText('Leader', { exact: true }).waitFor();
+    // In a window the size of the exported image, every element has the same position and font as in the page.
+    await page.keyboard.press('Escape');
+    const panel = region(page, 'Logs');
+    await panel.locator('[role=gridcell]').first().waitFor();
+    const { x, y, width, height } = (await panel.boundingBox())!;
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
+    await page.getByRole('combobox', { name: EXPORT_TEXT.pane }).selectOption('Logs');
+    await elsewhere.setViewportSize({ width: Math.ceil(width), height: Math.ceil(height) });
+    await elsewhere.setContent(`<!doctype html><style>body { margin: 0 }</style>${String(await saved('SVG'))}`);
+    await elsewhere.evaluate(async () => void (document.body.offsetWidth, await document.fonts.ready));
+    const partsOf = (root: Page): Promise<readonly (readonly [string, number, number])[]> =>
+      root.locator('.pane-logs :is(button, canvas, img, td, li)').evaluateAll((parts) =>
+        parts.map((part) => {
+          const { left, top } = part.getBoundingClientRect();
+          return [getComputedStyle(part).fontFamily, left, top] as const;
+        }),
+      );
+    const near = (place: number): unknown => expect.closeTo(place, 0);
+    const shown = (await partsOf(page)).map(([font, left, top]) => [font, near(left - x), near(top - y)]);
+    expect(await partsOf(elsewhere)).toEqual(shown);
+    expect(problems).toEqual([]);
   });
 });

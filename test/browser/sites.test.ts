@@ -2,11 +2,9 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { SCANS } from './long-reasons.ts';
 import { chooseAction } from './ensemble.ts';
 import { dropText, node, titled, workbench } from './workbench.ts';
 
@@ -62,7 +60,7 @@ suite('browser', findChromium(), (chromium) => {
   const { openAt, problems } = workbench(chromium);
   const open = (): Promise<Page> => openAt(5, 'basics/first-steps', { viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
 
-  test('the keyboard loses a site, slows its links, reaches a client in a group, and breaks DNS', SCANS, async () => {
+  test('the keyboard loses a site, slows its links, reaches a client in a group, and breaks DNS', async () => {
     const page = await open();
     const pick = async (...path: RegExp[]): Promise<void> => {
       for (const name of path) await page.getByRole('menuitem', { name }).last().press('Enter');
@@ -93,22 +91,20 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('a slow SNAP shows its progress beside initLimit', async () => {
-      const page = await open();
-      await runToEnd(page, SNAP, page.locator('.countdown', { hasText: 'initLimit' }));
-      await page.locator('.countdown.is-transfer', { hasText: 'receiving' }).waitFor();
-      expect(await clippedTexts(page)).toEqual([]);
-      expect(problems).toEqual([]);
-    });
+  test('a slow SNAP shows its progress beside initLimit', { tags: ['full'] }, async () => {
+    const page = await open();
+    await runToEnd(page, SNAP, page.locator('.countdown', { hasText: 'initLimit' }));
+    await page.locator('.countdown.is-transfer', { hasText: 'receiving' }).waitFor();
+    expect(await clippedTexts(page)).toEqual([]);
+    expect(problems).toEqual([]);
+  });
 
-    test('long names stay readable, a wide tree becomes a list, and an observer stands out', async () => {
-      const page = await open();
-      await runToEnd(page, BROKERS, page.locator('.znode-tree[data-layout=list]').getByText(/^kafka-.*….*indeed$/));
-      await page.getByRole('button', { name: '9 + 1 observer' }).waitFor();
-      expect(await page.locator('.scene-server.is-observer').count()).toBe(1);
-      expect(await clippedTexts(page)).toEqual([]);
-      expect(problems).toEqual([]);
-    });
+  test('long names stay readable, a wide tree becomes a list, and an observer stands out', { tags: ['full'] }, async () => {
+    const page = await open();
+    await runToEnd(page, BROKERS, page.locator('.znode-tree[data-layout=list]').getByText(/^kafka-.*….*indeed$/));
+    await page.getByRole('button', { name: '9 + 1 observer' }).waitFor();
+    expect(await page.locator('.scene-server.is-observer').count()).toBe(1);
+    expect(await clippedTexts(page)).toEqual([]);
+    expect(problems).toEqual([]);
   });
 });

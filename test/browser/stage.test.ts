@@ -2,10 +2,8 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { PLAYS, SCANS } from './long-reasons.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { chooseAction } from './ensemble.ts';
 import { dropText, eventOf, saveScreenshot, node, openPanel, play, showElection, workbench } from './workbench.ts';
@@ -27,8 +25,10 @@ async function pauseAndReload(page: Page): Promise<void> {
 suite('browser', findChromium(), (chromium) => {
   const { openAt, problems } = workbench(chromium);
 
-  inFullRun(() => {
-    test('a newcomer starts five servers, makes a link lossy, and isolates the leader, and the link keeps it all', async () => {
+  test(
+    'a newcomer starts five servers, makes a link lossy, and isolates the leader, and the link keeps it all',
+    { tags: ['full'] },
+    async () => {
       const page = await openAt(650);
       await button(page, '3 servers').click();
       await page.getByRole('radio', { name: '5', exact: true }).click();
@@ -64,10 +64,10 @@ suite('browser', findChromium(), (chromium) => {
       await button(page, 'Clear all').click();
       await button(page, 'Clear all').waitFor({ state: 'detached' });
       expect(problems).toEqual([]);
-    });
-  });
+    },
+  );
 
-  test('the keyboard reaches an idle link, cuts one direction, and undoes it', SCANS, async () => {
+  test('the keyboard reaches an idle link, cuts one direction, and undoes it', async () => {
     const page = await openAt(650);
     await node(page, /^s1 /).press('Enter');
     await page.getByRole('menuitem', { name: /^Network/ }).press('ArrowRight');
@@ -84,50 +84,48 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('the Network popover changes all links, and chaos injects faults that a reload replays', async () => {
-      const page = await openAt(650);
-      await page.getByRole('button', { name: 'Network', exact: true }).click();
-      await page.getByRole('radio', { name: 'Cross-region' }).click();
-      await button(page, 's1 → s2: 0.1%').waitFor();
-      await button(page, 's1 → s2: 0.1%').click({ modifiers: ['Alt'] });
-      await button(page, 's1 → s2: cut').waitFor();
-      expect(await accessibilityViolations(page, '.settings')).toEqual([]);
-      for (const kind of ['Crashes', 'Partitions', 'Lossy links']) await page.getByRole('checkbox', { name: kind }).uncheck();
-      await page.keyboard.press('Escape');
-      await button(page, 'Restore: All links 0.1% loss, 30–80 ms').click();
-      await page.locator('.ensemble-chaos').click();
-      await node(page, /^s\d Off/).waitFor();
-      await pauseAndReload(page);
-      expect(problems).toEqual([]);
-    });
-
-    test('a message can be delayed, held, released, and dropped, also by keyboard', async () => {
-      const page = await openAt(420, 'basics/election-of-five');
-      const first = messagesOf(page).first();
-      await first.press('Enter');
-      await page.getByRole('menuitem', { name: /^Delay/ }).click();
-      await page.getByRole('menuitem', { name: 'Arrive in 1 s' }).click();
-      await page.getByRole('menu').first().waitFor({ state: 'detached' });
-      await expect.poll(() => eventOf(page)).toBe(421);
-      await first.press('Enter');
-      await page.getByText(/Arrives in 1000 ms/).waitFor();
-      await page.getByRole('menuitem', { name: /^Hold/ }).click();
-      await button(page, /^Release: Held NOTIFICATION/).waitFor();
-      await saveScreenshot(page, 'stage-held-message');
-      await first.press('r');
-      await button(page, /^Release: Held/).waitFor({ state: 'detached' });
-      const key = await first.getAttribute('data-message');
-      await first.press('Enter');
-      await page.getByRole('menu', { name: /^NOTIFICATION for s\d \(0, 0\.0\)/ }).waitFor();
-      await page.keyboard.press('d');
-      await page.locator(`[data-message="${key}"]`).waitFor({ state: 'detached' });
-      await pauseAndReload(page);
-      expect(problems).toEqual([]);
-    });
+  test('the Network popover changes all links, and chaos injects faults that a reload replays', { tags: ['full'] }, async () => {
+    const page = await openAt(650);
+    await page.getByRole('button', { name: 'Network', exact: true }).click();
+    await page.getByRole('radio', { name: 'Cross-region' }).click();
+    await button(page, 's1 → s2: 0.1%').waitFor();
+    await button(page, 's1 → s2: 0.1%').click({ modifiers: ['Alt'] });
+    await button(page, 's1 → s2: cut').waitFor();
+    expect(await accessibilityViolations(page, '.settings')).toEqual([]);
+    for (const kind of ['Crashes', 'Partitions', 'Lossy links']) await page.getByRole('checkbox', { name: kind }).uncheck();
+    await page.keyboard.press('Escape');
+    await button(page, 'Restore: All links 0.1% loss, 30–80 ms').click();
+    await page.locator('.ensemble-chaos').click();
+    await node(page, /^s\d Off/).waitFor();
+    await pauseAndReload(page);
+    expect(problems).toEqual([]);
   });
 
-  test('Inspect names the field that decided, and agrees with the stage', SCANS, async () => {
+  test('a message can be delayed, held, released, and dropped, also by keyboard', { tags: ['full'] }, async () => {
+    const page = await openAt(420, 'basics/election-of-five');
+    const first = messagesOf(page).first();
+    await first.press('Enter');
+    await page.getByRole('menuitem', { name: /^Delay/ }).click();
+    await page.getByRole('menuitem', { name: 'Arrive in 1 s' }).click();
+    await page.getByRole('menu').first().waitFor({ state: 'detached' });
+    await expect.poll(() => eventOf(page)).toBe(421);
+    await first.press('Enter');
+    await page.getByText(/Arrives in 1000 ms/).waitFor();
+    await page.getByRole('menuitem', { name: /^Hold/ }).click();
+    await button(page, /^Release: Held NOTIFICATION/).waitFor();
+    await saveScreenshot(page, 'stage-held-message');
+    await first.press('r');
+    await button(page, /^Release: Held/).waitFor({ state: 'detached' });
+    const key = await first.getAttribute('data-message');
+    await first.press('Enter');
+    await page.getByRole('menu', { name: /^NOTIFICATION for s\d \(0, 0\.0\)/ }).waitFor();
+    await page.keyboard.press('d');
+    await page.locator(`[data-message="${key}"]`).waitFor({ state: 'detached' });
+    await pauseAndReload(page);
+    expect(problems).toEqual([]);
+  });
+
+  test('Inspect names the field that decided, and agrees with the stage', async () => {
     const page = await openAt(200, 'basics/election-of-five');
     await page.keyboard.press('n');
     await expect.poll(() => eventOf(page)).toBeGreaterThan(200);
@@ -144,28 +142,26 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('nodes selected by a box or with Shift are partitioned together', async () => {
-      const page = await openAt(650);
-      const s2 = (await node(page, /^s2 /).boundingBox())!;
-      await page.mouse.move(s2.x + s2.width + 3, s2.y + s2.height + 3);
-      await page.mouse.down();
-      await page.mouse.move(s2.x, s2.y, { steps: 3 });
-      await page.mouse.up();
-      const bar = page.getByRole('group', { name: 'Selected' });
-      await node(page, /^bob /).click({ modifiers: ['Shift'] });
-      await bar.getByText('s2, bob').waitFor();
-      await node(page, /^bob /).press('Shift+Enter');
-      await bar.getByText('s2', { exact: true }).waitFor();
-      await bar.getByRole('button', { name: 'Partition from the rest' }).click();
-      await page.locator('.scene').getByText('Quorum 2 of 3').waitFor();
-      await chooseAction(page, 'alice', /^More faults/, /^Move/, /^s3/);
-      await page.getByText(/^Done: move/).waitFor({ state: 'attached' });
-      expect(problems).toEqual([]);
-    });
+  test('nodes selected by a box or with Shift are partitioned together', { tags: ['full'] }, async () => {
+    const page = await openAt(650);
+    const s2 = (await node(page, /^s2 /).boundingBox())!;
+    await page.mouse.move(s2.x + s2.width + 3, s2.y + s2.height + 3);
+    await page.mouse.down();
+    await page.mouse.move(s2.x, s2.y, { steps: 3 });
+    await page.mouse.up();
+    const bar = page.getByRole('group', { name: 'Selected' });
+    await node(page, /^bob /).click({ modifiers: ['Shift'] });
+    await bar.getByText('s2, bob').waitFor();
+    await node(page, /^bob /).press('Shift+Enter');
+    await bar.getByText('s2', { exact: true }).waitFor();
+    await bar.getByRole('button', { name: 'Partition from the rest' }).click();
+    await page.locator('.scene').getByText('Quorum 2 of 3').waitFor();
+    await chooseAction(page, 'alice', /^More faults/, /^Move/, /^s3/);
+    await page.getByText(/^Done: move/).waitFor({ state: 'attached' });
+    expect(problems).toEqual([]);
   });
 
-  test('a crowd of messages is stacked, and a click on one pauses and opens it', PLAYS, async () => {
+  test('a crowd of messages is stacked, and a click on one pauses and opens it', async () => {
     const page = await openAt(5);
     await dropText(page, CROWD);
     await node(page, /^s5 /).waitFor();
@@ -185,22 +181,20 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('on a phone, menus are titled panels that give access to messages, disks, and clocks', async () => {
-      const page = await openAt(420, 'basics/election-of-five', { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
-      await page.locator('.scene-message:not(.is-dot)').last().tap();
-      await page.getByRole('menuitem', { name: /^Deliver now/ }).tap();
-      await expect.poll(() => eventOf(page)).toBe(421);
-      await node(page, /^s4 /).tap();
-      await page.getByRole('heading', { name: 's4, looking' }).waitFor();
-      await page.getByRole('menuitem', { name: /^Disk/ }).tap();
-      await page.getByRole('menuitem', { name: /^Full disk/ }).tap();
-      await node(page, /^s4 .*Disk s4, full/).waitFor();
-      await chooseAction(page, 's4', /^Clock/, /^Fast clock/);
-      await button(page, 'Fix: Clock s4, 1000% speed').tap();
-      await node(page, /^s4 (?!.*Clock)/).waitFor();
-      expect(problems).toEqual([]);
-    });
+  test('on a phone, menus are titled panels that give access to messages, disks, and clocks', { tags: ['full'] }, async () => {
+    const page = await openAt(420, 'basics/election-of-five', { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+    await page.locator('.scene-message:not(.is-dot)').last().tap();
+    await page.getByRole('menuitem', { name: /^Deliver now/ }).tap();
+    await expect.poll(() => eventOf(page)).toBe(421);
+    await node(page, /^s4 /).tap();
+    await page.getByRole('heading', { name: 's4, looking' }).waitFor();
+    await page.getByRole('menuitem', { name: /^Disk/ }).tap();
+    await page.getByRole('menuitem', { name: /^Full disk/ }).tap();
+    await node(page, /^s4 .*Disk s4, full/).waitFor();
+    await chooseAction(page, 's4', /^Clock/, /^Fast clock/);
+    await button(page, 'Fix: Clock s4, 1000% speed').tap();
+    await node(page, /^s4 (?!.*Clock)/).waitFor();
+    expect(problems).toEqual([]);
   });
 });
 

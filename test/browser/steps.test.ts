@@ -2,11 +2,9 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { SCANS } from './long-reasons.ts';
 import { atEvent, dropText, eventOf, openPanel, region, runCommand, server, titled, workbench, storyRows } from './workbench.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' } as const;
@@ -42,52 +40,50 @@ suite('browser', findChromium(), (chromium) => {
     await storyRows(page).getByText('It survived, because s2 had 1.3').waitFor();
   });
 
-  inFullRun(() => {
-    test('a demonstration opens paused, and the caption, the list, and the picture follow Next', async () => {
-      const page = await open('#s=basics/live-ensemble', LAPTOP);
-      await storyRows(page).getByRole('button', { name: 'A stale read' }).click();
-      await page.locator('.story-about').getByText('hears from the leader 400 ms late').waitFor();
-      await page.getByRole('button', { name: 'Next step' }).click();
-      await marked(page).getByText('bob sends').waitFor();
-      await advance(page, 6);
-      await marked(page).getByText('That’s stale').waitFor();
-      expect(await page.locator('.timeline-caption').textContent()).toBe('');
-      await server(page, 's1').and(page.locator('.is-chosen')).waitFor();
-      await openPanel(page, 'Logs');
-      await page.locator('.log-zxid[data-chosen]', { hasText: '1.4' }).waitFor();
-      await page.locator('.timeline-caption').getByText('That’s stale').waitFor();
-      await openPanel(page, 'Znodes');
-      await page.locator('.znode[data-related]', { hasText: 'flag' }).waitFor();
-      await openPanel(page, 'Story');
-      expect(await accessibilityViolations(page, '[data-pane=story]')).toEqual([]);
-      const stale = await eventOf(page);
-      await page.getByRole('textbox', { name: /alice/ }).focus();
-      await advance(page, 5, 'Enter');
-      const row = storyRows(page).getByRole('button', { name: /stale It missed bob’s write, 1\.4/ });
-      await expect.poll(() => isInView(row)).toBe(true);
-      await row.click();
-      await atEvent(page, stale);
-      expect(problems).toEqual([]);
-    });
-
-    test('the step’s znode scrolls into view, beside the request’s chart', async () => {
-      const page = await openAt(900, 'basics/live-ensemble', LAPTOP);
-      await page.getByRole('combobox', { name: 'Sender of the command' }).selectOption('bob');
-      const prompt = page.getByRole('textbox', { name: /bob/ });
-      await prompt.fill(`multi { ${['c', 'd', 'e', 'f', 'g', 'h'].map((name) => `create /${name}`).join('; ')} }`);
-      await prompt.press('Enter');
-      await prompt.fill('create /owner me');
-      await prompt.press('Enter');
-      await marked(page).getByText('created /owner').first().waitFor();
-      await expect.poll(() => isInView(page.locator('.znode[data-related] b', { hasText: 'owner' }))).toBe(true);
-      await storyRows(page)
-        .getByRole('treeitem', { name: /REPLY created \/owner/ })
-        .waitFor();
-      expect(problems).toEqual([]);
-    });
+  test('a demonstration opens paused, and the caption, the list, and the picture follow Next', { tags: ['full'] }, async () => {
+    const page = await open('#s=basics/live-ensemble', LAPTOP);
+    await storyRows(page).getByRole('button', { name: 'A stale read' }).click();
+    await page.locator('.story-about').getByText('hears from the leader 400 ms late').waitFor();
+    await page.getByRole('button', { name: 'Next step' }).click();
+    await marked(page).getByText('bob sends').waitFor();
+    await advance(page, 6);
+    await marked(page).getByText('That’s stale').waitFor();
+    expect(await page.locator('.timeline-caption').textContent()).toBe('');
+    await server(page, 's1').and(page.locator('.is-chosen')).waitFor();
+    await openPanel(page, 'Logs');
+    await page.locator('.log-zxid[data-chosen]', { hasText: '1.4' }).waitFor();
+    await page.locator('.timeline-caption').getByText('That’s stale').waitFor();
+    await openPanel(page, 'Znodes');
+    await page.locator('.znode[data-related]', { hasText: 'flag' }).waitFor();
+    await openPanel(page, 'Story');
+    expect(await accessibilityViolations(page, '[data-pane=story]')).toEqual([]);
+    const stale = await eventOf(page);
+    await page.getByRole('textbox', { name: /alice/ }).focus();
+    await advance(page, 5, 'Enter');
+    const row = storyRows(page).getByRole('button', { name: /stale It missed bob’s write, 1\.4/ });
+    await expect.poll(() => isInView(row)).toBe(true);
+    await row.click();
+    await atEvent(page, stale);
+    expect(problems).toEqual([]);
   });
 
-  test('Next moves the messages that lead to a step, and rests with its own, while another press skips ahead', SCANS, async () => {
+  test('the step’s znode scrolls into view, beside the request’s chart', { tags: ['full'] }, async () => {
+    const page = await openAt(900, 'basics/live-ensemble', LAPTOP);
+    await page.getByRole('combobox', { name: 'Sender of the command' }).selectOption('bob');
+    const prompt = page.getByRole('textbox', { name: /bob/ });
+    await prompt.fill(`multi { ${['c', 'd', 'e', 'f', 'g', 'h'].map((name) => `create /${name}`).join('; ')} }`);
+    await prompt.press('Enter');
+    await prompt.fill('create /owner me');
+    await prompt.press('Enter');
+    await marked(page).getByText('created /owner').first().waitFor();
+    await expect.poll(() => isInView(page.locator('.znode[data-related] b', { hasText: 'owner' }))).toBe(true);
+    await storyRows(page)
+      .getByRole('treeitem', { name: /REPLY created \/owner/ })
+      .waitFor();
+    expect(problems).toEqual([]);
+  });
+
+  test('Next moves the messages that lead to a step, and rests with its own, while another press skips ahead', async () => {
     const page = await open('#s=basics/one-write', { viewport: LAPTOP.viewport });
     await page.locator('.story-hint').waitFor();
     const places = await page.evaluateHandle(() => {
@@ -116,19 +112,17 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('maximizing the ensemble enlarges it', async () => {
-      const page = await openAt(900, 'basics/live-ensemble', LAPTOP);
-      const width = async (): Promise<number> => (await server(page, 's1').boundingBox())!.width;
-      const before = await width();
-      await page.getByRole('button', { name: 'Maximize Ensemble' }).click();
-      await expect.poll(width).toBeGreaterThan(1.15 * before);
-    });
+  test('maximizing the ensemble enlarges it', { tags: ['full'] }, async () => {
+    const page = await openAt(900, 'basics/live-ensemble', LAPTOP);
+    const width = async (): Promise<number> => (await server(page, 's1').boundingBox())!.width;
+    const before = await width();
+    await page.getByRole('button', { name: 'Maximize Ensemble' }).click();
+    await expect.poll(width).toBeGreaterThan(1.15 * before);
+  });
 
-    test('a scenario without a guide opens with its description', async () => {
-      const page = await openAt(100, 'services/barrier', LAPTOP);
-      await expect.poll(() => isInView(page.locator('.story-about'))).toBe(true);
-    });
+  test('a scenario without a guide opens with its description', { tags: ['full'] }, async () => {
+    const page = await openAt(100, 'services/barrier', LAPTOP);
+    await expect.poll(() => isInView(page.locator('.story-about'))).toBe(true);
   });
 
   test('a client’s timer stays on one line, within the room that the layout keeps for it', async () => {

@@ -2,11 +2,10 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { everyNth, inFullRun } from '../support/sample.ts';
+import { everyNth } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { EDITS, SCANS } from './long-reasons.ts';
 import {
   atEvent,
   currentSentence,
@@ -47,7 +46,7 @@ const EMBEDDED_SUBJECTS = [
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt, problems } = workbench(chromium);
 
-  test('a scenario shows what comes next and its end, where Next stops and offers to go on', SCANS, async () => {
+  test('a scenario shows what comes next and its end, where Next stops and offers to go on', async () => {
     const page = await open('#s=services/configuration', LAPTOP);
     const end = button(page, /The end: \d+ expectations to check/);
     await expect.poll(() => isInView(end)).toBe(true);
@@ -81,21 +80,19 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('a failed line has a row, with what was found and why', async () => {
-      const page = await openAt(100, 'basics/first-steps', LAPTOP);
-      await dropText(page, 'name: Unmet\nscript:\n  - until: all serving\n  - check: s1 is LEADING\n');
-      await titled(page, 'Unmet').waitFor();
-      await runCommand(page, '1s');
-      await button(page, /Scenario line 4 failed: check: s1 is LEADING .*FOLLOWING/).waitFor();
-      await storyRows(page).getByText('Why?').click();
-      await storyRows(page).locator('.line-why').waitFor();
-      await saveScreenshot(page, 'story-failed-line');
-      expect(await accessibilityViolations(page, '.story')).toEqual([]);
-    });
+  test('a failed line has a row, with what was found and why', { tags: ['full'] }, async () => {
+    const page = await openAt(100, 'basics/first-steps', LAPTOP);
+    await dropText(page, 'name: Unmet\nscript:\n  - until: all serving\n  - check: s1 is LEADING\n');
+    await titled(page, 'Unmet').waitFor();
+    await runCommand(page, '1s');
+    await button(page, /Scenario line 4 failed: check: s1 is LEADING .*FOLLOWING/).waitFor();
+    await storyRows(page).getByText('Why?').click();
+    await storyRows(page).locator('.line-why').waitFor();
+    await saveScreenshot(page, 'story-failed-line');
+    expect(await accessibilityViolations(page, '.story')).toEqual([]);
   });
 
-  test('a card follows its takeover, and its headline stays readable beside the editor', EDITS, async () => {
+  test('a card follows its takeover, and its headline stays readable beside the editor', async () => {
     const page = await openAt(900, 'basics/live-ensemble', LAPTOP);
     await button(page, 'Isolate the leader').click();
     await currentSentence(page).getByText('You isolated').waitFor();
@@ -117,11 +114,9 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.locator('[data-pane]').count()).toBe(1);
   });
 
-  inFullRun(() => {
-    test('?embed=violation shows the numbered steps, at the moment that the link names', async () => {
-      const page = await open('?embed=violation#s=bugs/zookeeper-4643&e=880');
-      await page.locator('.violation-steps').waitFor();
-      expect(await eventOf(page)).toBe(880);
-    });
+  test('?embed=violation shows the numbered steps, at the moment that the link names', { tags: ['full'] }, async () => {
+    const page = await open('?embed=violation#s=bugs/zookeeper-4643&e=880');
+    await page.locator('.violation-steps').waitFor();
+    expect(await eventOf(page)).toBe(880);
   });
 });

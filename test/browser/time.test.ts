@@ -3,10 +3,8 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { TIMELINE_TEXT, RUN_UNTIL_TEXT } from '../../web/text/timeline.ts';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { COMPUTES, INTERACTS, PLAYS } from './long-reasons.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { chooseAction } from './ensemble.ts';
 import { atEvent, dropText, eventOf, node, play, region, runCommand, showLanes, workbench } from './workbench.ts';
@@ -38,7 +36,7 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, 'Pause').click();
   }
 
-  test('the page redraws while playing but not while paused', PLAYS, async () => {
+  test('the page redraws while playing but not while paused', async () => {
     const page = await openAt(650);
     const framesIn = (ms: number): Promise<number> =>
       page.evaluate(async (time) => {
@@ -60,7 +58,7 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => framesIn(500)).toBe(0);
   });
 
-  test('the timeline shows what is coming, describes the mark under the pointer, and scrubs by mouse and keyboard', INTERACTS, async () => {
+  test('the timeline shows what is coming, describes the mark under the pointer, and scrubs by mouse and keyboard', async () => {
     const page = await openAt(100, 'failures/leader-crash');
     await showLanes(page);
     const { x, y } = (await region(page, 'Timeline').getByText('Kill s3').boundingBox())!;
@@ -82,25 +80,23 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('the timeline zooms, and scrolls along with the cursor', async () => {
-      const page = await openAt(100, 'failures/leader-crash', { viewport: { width: 1440, height: 900 } });
-      await showLanes(page);
-      const [range, timeline] = [page.getByRole('slider', { name: TIMELINE_TEXT.range }), region(page, 'Timeline')];
-      await timeline.getByText('Kill s3').waitFor();
-      for (let i = 0; i < 2; i++) await button(page, TIMELINE_TEXT.zoomIn).click();
-      await timeline.getByText('Kill s3').waitFor({ state: 'detached' });
-      const before = Number(await range.inputValue());
-      await slider(page).fill('800');
-      await expect.poll(async () => Number(await range.inputValue())).toBeGreaterThan(before);
-      await button(page, TIMELINE_TEXT.resetZoom).click();
-      await range.waitFor({ state: 'detached' });
-      await timeline.getByText('0 s', { exact: true }).waitFor();
-      expect(problems).toEqual([]);
-    });
+  test('the timeline zooms, and scrolls along with the cursor', { tags: ['full'] }, async () => {
+    const page = await openAt(100, 'failures/leader-crash', { viewport: { width: 1440, height: 900 } });
+    await showLanes(page);
+    const [range, timeline] = [page.getByRole('slider', { name: TIMELINE_TEXT.range }), region(page, 'Timeline')];
+    await timeline.getByText('Kill s3').waitFor();
+    for (let i = 0; i < 2; i++) await button(page, TIMELINE_TEXT.zoomIn).click();
+    await timeline.getByText('Kill s3').waitFor({ state: 'detached' });
+    const before = Number(await range.inputValue());
+    await slider(page).fill('800');
+    await expect.poll(async () => Number(await range.inputValue())).toBeGreaterThan(before);
+    await button(page, TIMELINE_TEXT.resetZoom).click();
+    await range.waitFor({ state: 'detached' });
+    await timeline.getByText('0 s', { exact: true }).waitFor();
+    expect(problems).toEqual([]);
   });
 
-  test("the cursor goes by step, by single event, and by the selected server's events", INTERACTS, async () => {
+  test("the cursor goes by step, by single event, and by the selected server's events", async () => {
     const page = await openAt(650);
     await showLanes(page);
     await button(page, TIMELINE_TEXT.stepBack).click();
@@ -114,21 +110,19 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('"Run until" searches by keyboard forward, past the end, and backward', async () => {
-      const page = await openAt(100, 'failures/leader-crash');
-      await page.locator('.page').press('.');
-      const second = await search(page, 's2 is LEADING', 'Enter');
-      await page.locator('[id^=node-][aria-label^="s2 Leader"]').waitFor();
-      const first = await search(page, 's3.acceptedEpoch changed', 'Shift+Enter');
-      expect(first).toBeLessThan(second);
-      await page.getByRole('button', { name: 'Next commit' }).click();
-      await page.waitForFunction((from) => Number(document.querySelector('.page')?.getAttribute('data-event')) > from, first);
-      expect(problems).toEqual([]);
-    });
+  test('"Run until" searches by keyboard forward, past the end, and backward', { tags: ['full'] }, async () => {
+    const page = await openAt(100, 'failures/leader-crash');
+    await page.locator('.page').press('.');
+    const second = await search(page, 's2 is LEADING', 'Enter');
+    await page.locator('[id^=node-][aria-label^="s2 Leader"]').waitFor();
+    const first = await search(page, 's3.acceptedEpoch changed', 'Shift+Enter');
+    expect(first).toBeLessThan(second);
+    await page.getByRole('button', { name: 'Next commit' }).click();
+    await page.waitForFunction((from) => Number(document.querySelector('.page')?.getAttribute('data-event')) > from, first);
+    expect(problems).toEqual([]);
   });
 
-  test('a preset of "Run until" shows its own words, and can be completed and searched backward', INTERACTS, async () => {
+  test('a preset of "Run until" shows its own words, and can be completed and searched backward', async () => {
     const page = await openAt(100, 'failures/leader-crash');
     await showLanes(page);
     await button(page, RUN_UNTIL_TEXT.button).click();
@@ -141,7 +135,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await search(page, 's3 accepts an epoch', 'Shift+Enter')).toBeLessThan(commit);
   });
 
-  test('"Run until" shows errors in place, offers completions from the run, and can cancel a long search', COMPUTES, async () => {
+  test('"Run until" shows errors in place, offers completions from the run, and can cancel a long search', async () => {
     const page = await openAt(300);
     await showLanes(page);
     await button(page, RUN_UNTIL_TEXT.button).click();
@@ -172,7 +166,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test('a search replaced by another one doesn\'t report "Not found"', COMPUTES, async () => {
+  test('a search replaced by another one doesn\'t report "Not found"', async () => {
     const page = await openAt(700);
     await showLanes(page);
     await openLong(page);
@@ -186,7 +180,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test("an undone action doesn't happen on replay and can be redone", INTERACTS, async () => {
+  test("an undone action doesn't happen on replay and can be redone", async () => {
     const page = await openAt(600);
     await showLanes(page);
     await chooseAction(page, 's1', /^Kill/);
@@ -210,7 +204,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test('changing the seed keeps the earlier actions', INTERACTS, async () => {
+  test('changing the seed keeps the earlier actions', async () => {
     const page = await openAt(600);
     await chooseAction(page, 's1', /^Kill/);
     await button(page, 'Seed 1').click();
@@ -220,16 +214,14 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('on a phone, the options are in a menu, and axe finds no violations', async () => {
-      const page = await openAt(650, 'failures/leader-crash', { colorScheme: 'dark', viewport: { width: 390, height: 844 } });
-      await button(page, TIMELINE_TEXT.more).click();
-      await page.getByRole('menuitem', { name: TIMELINE_TEXT.zoomIn }).click();
-      await page.getByRole('slider', { name: TIMELINE_TEXT.range }).waitFor();
-      expect(await accessibilityViolations(page, '.timeline')).toEqual([]);
-      await button(page, TIMELINE_TEXT.more).click();
-      await page.getByRole('menuitem', { name: RUN_UNTIL_TEXT.button }).click();
-      expect(await accessibilityViolations(page, '.run-until')).toEqual([]);
-    });
+  test('on a phone, the options are in a menu, and axe finds no violations', { tags: ['full'] }, async () => {
+    const page = await openAt(650, 'failures/leader-crash', { colorScheme: 'dark', viewport: { width: 390, height: 844 } });
+    await button(page, TIMELINE_TEXT.more).click();
+    await page.getByRole('menuitem', { name: TIMELINE_TEXT.zoomIn }).click();
+    await page.getByRole('slider', { name: TIMELINE_TEXT.range }).waitFor();
+    expect(await accessibilityViolations(page, '.timeline')).toEqual([]);
+    await button(page, TIMELINE_TEXT.more).click();
+    await page.getByRole('menuitem', { name: RUN_UNTIL_TEXT.button }).click();
+    expect(await accessibilityViolations(page, '.run-until')).toEqual([]);
   });
 });

@@ -7,11 +7,9 @@ import { expect, test } from 'vitest';
 import { TRACE_TEXT } from '../../web/text/trace.ts';
 import { newFolder } from '../support/folder.ts';
 import { serveFile } from '../support/followed-file.ts';
-import { inFullRun } from '../support/sample.ts';
 import { saveTest } from '../support/saved-traces.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { INTERACTS, SCANS } from './long-reasons.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { startTranslator } from './translator.ts';
 import { dropText, saveScreenshot, openPanel, region, titled, workbench } from './workbench.ts';
@@ -61,51 +59,49 @@ suite('browser', findChromium(), (chromium) => {
     return { page, runs };
   }
 
-  inFullRun(() => {
-    test('every pane opens where the entry was deleted, and Next continues from there', async () => {
-      const { page } = await follow();
-      const present = region(page, 'Story').locator('[aria-current=step]');
-      await present.getByText(/s2 deletes entry 3/).waitFor();
-      await region(page, 'Logs')
-        .getByRole('button', { name: /^s2, entry 3.*\(deleted\)/ })
-        .waitFor();
-      await region(page, 'Logs').getByRole('cell', { name: TRACE_TEXT.partition }).waitFor();
-      await region(page, 'Messages').getByText('append [a2], duplicate').waitFor();
-      await page.locator('.cm-waiting', { hasText: 'this.save()' }).waitFor();
-      expect(await accessibilityViolations(page)).toEqual([]);
+  test('every pane opens where the entry was deleted, and Next continues from there', { tags: ['full'] }, async () => {
+    const { page } = await follow();
+    const present = region(page, 'Story').locator('[aria-current=step]');
+    await present.getByText(/s2 deletes entry 3/).waitFor();
+    await region(page, 'Logs')
+      .getByRole('button', { name: /^s2, entry 3.*\(deleted\)/ })
+      .waitFor();
+    await region(page, 'Logs').getByRole('cell', { name: TRACE_TEXT.partition }).waitFor();
+    await region(page, 'Messages').getByText('append [a2], duplicate').waitFor();
+    await page.locator('.cm-waiting', { hasText: 'this.save()' }).waitFor();
+    expect(await accessibilityViolations(page)).toEqual([]);
 
-      await region(page, 'Code').getByRole('button', { name: 'line 33' }).click();
-      await page.locator('.cm-waiting', { hasText: 'persist(' }).waitFor();
-      await page.getByRole('button', { name: 'Next step' }).click();
-      await expect.poll(() => present.textContent()).not.toContain('deletes');
-      await page.locator('.story-badge').first().click();
-      await page.getByText('step 1 of').waitFor();
-    });
-
-    test("the page follows each test, and doesn't replace a trace that was opened there", async () => {
-      const { page, runs } = await follow();
-      saveTest(runs, { 4: 'passed' }, true);
-      await page.getByText('Step 4 passed the last test').waitFor();
-      await page.getByText('The run below is from an earlier test').waitFor();
-
-      saveTest(runs, { 3: 'two-leaders', 4: 'not run' });
-      await page.getByText('ada-log-3.trace.json ·').waitFor();
-      expect(await page.getByText('passed the last test').count()).toBe(0);
-      await page.reload();
-      await page.getByText('ada-log-3.trace.json ·').waitFor();
-
-      saveTest(runs, { 3: 'passed' }, true);
-      await page.getByText('The run below is from an earlier test').waitFor();
-      await dropText(page, APPLIED_TWICE, 'other.trace.json');
-      await titled(page, /^Step 2/).waitFor();
-      expect(await page.getByText('The run below is from an earlier test').count()).toBe(0);
-      saveTest(runs, { 3: 'passed', 4: 'deleted-entry' });
-      await page.getByRole('button', { name: 'Open the trace' }).click();
-      await titled(page, /^Step 4/).waitFor();
-    });
+    await region(page, 'Code').getByRole('button', { name: 'line 33' }).click();
+    await page.locator('.cm-waiting', { hasText: 'persist(' }).waitFor();
+    await page.getByRole('button', { name: 'Next step' }).click();
+    await expect.poll(() => present.textContent()).not.toContain('deletes');
+    await page.locator('.story-badge').first().click();
+    await page.getByText('step 1 of').waitFor();
   });
 
-  test('a dropped trace has its verdict, and a search leads to the reply that a crash prevented', SCANS, async () => {
+  test("the page follows each test, and doesn't replace a trace that was opened there", { tags: ['full'] }, async () => {
+    const { page, runs } = await follow();
+    saveTest(runs, { 4: 'passed' }, true);
+    await page.getByText('Step 4 passed the last test').waitFor();
+    await page.getByText('The run below is from an earlier test').waitFor();
+
+    saveTest(runs, { 3: 'two-leaders', 4: 'not run' });
+    await page.getByText('ada-log-3.trace.json ·').waitFor();
+    expect(await page.getByText('passed the last test').count()).toBe(0);
+    await page.reload();
+    await page.getByText('ada-log-3.trace.json ·').waitFor();
+
+    saveTest(runs, { 3: 'passed' }, true);
+    await page.getByText('The run below is from an earlier test').waitFor();
+    await dropText(page, APPLIED_TWICE, 'other.trace.json');
+    await titled(page, /^Step 2/).waitFor();
+    expect(await page.getByText('The run below is from an earlier test').count()).toBe(0);
+    saveTest(runs, { 3: 'passed', 4: 'deleted-entry' });
+    await page.getByRole('button', { name: 'Open the trace' }).click();
+    await titled(page, /^Step 4/).waitFor();
+  });
+
+  test('a dropped trace has its verdict, and a search leads to the reply that a crash prevented', async () => {
     const page = await openTrace(APPLIED_TWICE);
     await region(page, 'Story').getByText('was applied twice').first().waitFor();
     await page.getByRole('button', { name: TRACE_TEXT.jump }).click();
@@ -128,7 +124,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test('a long trace is drawn in part, and the keyboard moves along its lines and messages', INTERACTS, async () => {
+  test('a long trace is drawn in part, and the keyboard moves along its lines and messages', async () => {
     const page = await openTrace(longTrace(30_000));
     await choose(page, 'Level of detail', 'All events');
     await choose(page, 'Messages to show', 'All messages');
@@ -152,17 +148,15 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('on a phone, a file can be selected, a damaged one is reported, and axe finds no violations', async () => {
-      const page = await open('#trace', { colorScheme: 'dark', viewport: { width: 390, height: 844 } });
-      const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.getByRole('button', { name: TRACE_TEXT.open }).click()]);
-      await chooser.setFiles(FILE);
-      await openPanel(page, 'Servers');
-      expect(await accessibilityViolations(page)).toEqual([]);
-      await dropText(page, APPLIED_TWICE.slice(0, 999), 'half.trace.json');
-      await page.getByText("half.trace.json: this trace isn't valid JSON").first().waitFor();
-      await titled(page, 'Step 2: Persistence').waitFor();
-      expect(problems).toEqual([]);
-    });
+  test('on a phone, a file can be selected, a damaged one is reported, and axe finds no violations', { tags: ['full'] }, async () => {
+    const page = await open('#trace', { colorScheme: 'dark', viewport: { width: 390, height: 844 } });
+    const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.getByRole('button', { name: TRACE_TEXT.open }).click()]);
+    await chooser.setFiles(FILE);
+    await openPanel(page, 'Servers');
+    expect(await accessibilityViolations(page)).toEqual([]);
+    await dropText(page, APPLIED_TWICE.slice(0, 999), 'half.trace.json');
+    await page.getByText("half.trace.json: this trace isn't valid JSON").first().waitFor();
+    await titled(page, 'Step 2: Persistence').waitFor();
+    expect(problems).toEqual([]);
   });
 });

@@ -3,7 +3,6 @@
 import { expect, test } from 'vitest';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { INTERACTS } from './long-reasons.ts';
 import { dropText, workbench } from './workbench.ts';
 
 const SLIPS = `name: Two slips
@@ -18,7 +17,7 @@ script:
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
 
-  test('warnings appear beside the verdict', INTERACTS, async () => {
+  test('warnings appear beside the verdict', async () => {
     const page = await bench.openAt(100);
     await dropText(page, SLIPS);
     await page.getByRole('button', { name: '2 warnings' }).click();

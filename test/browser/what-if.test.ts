@@ -4,11 +4,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { runExperiment } from '../../src/library/run-experiment.ts';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { COMPUTES } from './long-reasons.ts';
 import { cursorOf, delayRequests, dropText, eventOf, titled, workbench } from './workbench.ts';
 
 const EXPERIMENT = `name: Which fault is worse?
@@ -35,7 +33,7 @@ const finished = (page: Page, runs: number): Promise<void> => page.getByText(`${
 suite('browser', findChromium(), (chromium) => {
   const { open, openWindow, problems } = workbench(chromium);
 
-  test('the gallery shows every built-in experiment, and a card runs it until it is stopped', COMPUTES, async () => {
+  test('the gallery shows every built-in experiment, and a card runs it until it is stopped', async () => {
     const page = await open('#what-if');
     await page.locator('.gallery-image').first().waitFor();
     expect(await page.locator('.gallery-cards li:has(.plot-points path)').count()).toBe(
@@ -52,97 +50,95 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test("a question's page shows the stored results until a run has finished", async () => {
-      const page = await openWindow('#what-if');
-      const release = await delayRequests(page, /\/job-worker-[^/]*\.js$/);
-      await page.getByRole('link', { name: /leader fails/ }).click();
-      const stored = page.locator('.experiment-stored', { hasText: 'Stored results' });
-      await stored.locator('.plot-points path').first().waitFor({ state: 'attached' });
+  test("a question's page shows the stored results until a run has finished", { tags: ['full'] }, async () => {
+    const page = await openWindow('#what-if');
+    const release = await delayRequests(page, /\/job-worker-[^/]*\.js$/);
+    await page.getByRole('link', { name: /leader fails/ }).click();
+    const stored = page.locator('.experiment-stored', { hasText: 'Stored results' });
+    await stored.locator('.plot-points path').first().waitFor({ state: 'attached' });
 
-      release();
-      await page.getByText(/^So far, /).waitFor();
-      expect(await stored.count()).toBe(0);
-    });
+    release();
+    await page.getByText(/^So far, /).waitFor();
+    expect(await stored.count()).toBe(0);
+  });
 
-    test('a dropped experiment gives the files that the library gives, and a dot opens its run', async () => {
-      const page = await openWindow('#what-if');
-      await dropText(page, EXPERIMENT);
-      await finished(page, 4);
-      await page.getByText('Preset fixed with simple timing. To describe real servers').waitFor();
-      const expected = await runExperiment(EXPERIMENT);
-      const csv = await download(page, 'CSV');
-      expect(csv).toBe(expected.csv());
-      expect(await download(page, 'SVG')).toBe(expected.svg());
+  test('a dropped experiment gives the files that the library gives, and a dot opens its run', { tags: ['full'] }, async () => {
+    const page = await openWindow('#what-if');
+    await dropText(page, EXPERIMENT);
+    await finished(page, 4);
+    await page.getByText('Preset fixed with simple timing. To describe real servers').waitFor();
+    const expected = await runExperiment(EXPERIMENT);
+    const csv = await download(page, 'CSV');
+    expect(csv).toBe(expected.csv());
+    expect(await download(page, 'SVG')).toBe(expected.svg());
 
-      await page.getByRole('button', { name: /^fault=kill, seed/ }).press('ArrowDown');
-      const dot = page.getByRole('button', { name: /^fault=stop, seed/ });
-      const [, seed, outage] = /seed (\d): app outage (.*)/.exec((await dot.getAttribute('aria-label'))!)!;
-      await dot.press('Enter');
-      await page.locator('.metrics-sentence', { hasText: `The longest outage for a client was ${outage}` }).waitFor();
-      const row = csv.split('\n').find((line) => line.startsWith(`stop,${seed},`))!;
-      expect((await cursorOf(page)).hash).toBe(row.split(',')[csv.split(',').indexOf('trace hash')]);
-      expect(await accessibilityViolations(page, '[data-pane=metrics]')).toEqual([]);
-      expect(await download(page, 'CSV')).toMatch(/^client,request,.*\napp\d,set \/ x,/);
+    await page.getByRole('button', { name: /^fault=kill, seed/ }).press('ArrowDown');
+    const dot = page.getByRole('button', { name: /^fault=stop, seed/ });
+    const [, seed, outage] = /seed (\d): app outage (.*)/.exec((await dot.getAttribute('aria-label'))!)!;
+    await dot.press('Enter');
+    await page.locator('.metrics-sentence', { hasText: `The longest outage for a client was ${outage}` }).waitFor();
+    const row = csv.split('\n').find((line) => line.startsWith(`stop,${seed},`))!;
+    expect((await cursorOf(page)).hash).toBe(row.split(',')[csv.split(',').indexOf('trace hash')]);
+    expect(await accessibilityViolations(page, '[data-pane=metrics]')).toEqual([]);
+    expect(await download(page, 'CSV')).toMatch(/^client,request,.*\napp\d,set \/ x,/);
 
-      const end = await eventOf(page);
-      await page.locator('button.plot-ring').press('Enter');
-      await page.getByRole('tabpanel', { name: 'Inspect' }).waitFor();
-      await expect.poll(() => eventOf(page)).toBeLessThan(end);
-      await page.waitForURL(/[#&]e=/);
-      await page.goBack();
-      await finished(page, 4);
-      expect(problems).toEqual([]);
-    });
+    const end = await eventOf(page);
+    await page.locator('button.plot-ring').press('Enter');
+    await page.getByRole('tabpanel', { name: 'Inspect' }).waitFor();
+    await expect.poll(() => eventOf(page)).toBeLessThan(end);
+    await page.waitForURL(/[#&]e=/);
+    await page.goBack();
+    await finished(page, 4);
+    expect(problems).toEqual([]);
+  });
 
-    test('an experiment with nothing to measure shows its lines, and a failed result opens its run', async () => {
-      const page = await open('#what-if');
-      await dropText(
-        page,
-        'name: Is it there?\nvary: { path: [/, /x] }\nclients: [a]\nscript: [until: all serving, { a: get $path, expect: ok }]\n',
-      );
-      await finished(page, 2);
-      await page.getByText('With path set to /x, "a: get $path" returned NONODE.').waitFor();
-      expect(await page.locator('.plot-points').count()).toBe(0);
-      expect(await accessibilityViolations(page)).toEqual([]);
-      await page
-        .getByRole('row', { name: /a: get/ })
-        .getByRole('button', { name: 'NONODE' })
-        .click();
-      await page.getByText('It has path=/x, seed 1.').first().waitFor();
-      expect(problems).toEqual([]);
-    });
+  test('an experiment with nothing to measure shows its lines, and a failed result opens its run', { tags: ['full'] }, async () => {
+    const page = await open('#what-if');
+    await dropText(
+      page,
+      'name: Is it there?\nvary: { path: [/, /x] }\nclients: [a]\nscript: [until: all serving, { a: get $path, expect: ok }]\n',
+    );
+    await finished(page, 2);
+    await page.getByText('With path set to /x, "a: get $path" returned NONODE.').waitFor();
+    expect(await page.locator('.plot-points').count()).toBe(0);
+    expect(await accessibilityViolations(page)).toEqual([]);
+    await page
+      .getByRole('row', { name: /a: get/ })
+      .getByRole('button', { name: 'NONODE' })
+      .click();
+    await page.getByText('It has path=/x, seed 1.').first().waitFor();
+    expect(problems).toEqual([]);
+  });
 
-    test('values and text can be changed, errors keep the results, and a reload keeps the changes', async () => {
-      const page = await open('#what-if');
-      await dropText(page, EXPERIMENT);
-      await finished(page, 4);
-      const add = async (value: string): Promise<void> => {
-        await page.getByRole('button', { name: 'Add a value of fault' }).click();
-        await page.getByRole('textbox').fill(value);
-        await page.keyboard.press('Enter');
-      };
-      await add('explode');
-      await page.getByRole('alert').getByText('explode').waitFor();
-      await finished(page, 4);
-      await add('pause');
-      await finished(page, 6);
-      await page.getByRole('button', { name: 'Edit scenario' }).click();
-      await page.getByRole('textbox').press('Control+Home');
-      await page.keyboard.press('End');
-      await page.keyboard.type('??');
-      await page.reload();
-      await finished(page, 6);
-      await page.getByRole('button', { name: 'Run', exact: true }).click();
-      await titled(page, 'Which fault is worse???').waitFor();
-      expect(problems).toEqual([]);
-    });
+  test('values and text can be changed, errors keep the results, and a reload keeps the changes', { tags: ['full'] }, async () => {
+    const page = await open('#what-if');
+    await dropText(page, EXPERIMENT);
+    await finished(page, 4);
+    const add = async (value: string): Promise<void> => {
+      await page.getByRole('button', { name: 'Add a value of fault' }).click();
+      await page.getByRole('textbox').fill(value);
+      await page.keyboard.press('Enter');
+    };
+    await add('explode');
+    await page.getByRole('alert').getByText('explode').waitFor();
+    await finished(page, 4);
+    await add('pause');
+    await finished(page, 6);
+    await page.getByRole('button', { name: 'Edit scenario' }).click();
+    await page.getByRole('textbox').press('Control+Home');
+    await page.keyboard.press('End');
+    await page.keyboard.type('??');
+    await page.reload();
+    await finished(page, 6);
+    await page.getByRole('button', { name: 'Run', exact: true }).click();
+    await titled(page, 'Which fault is worse???').waitFor();
+    expect(problems).toEqual([]);
+  });
 
-    test('an experiment in the workbench offers to run all of its settings', async () => {
-      const page = await open('#s=experiments/failover');
-      await page.getByRole('button', { name: 'Run them all' }).click();
-      await page.waitForURL(/#experiment=failover$/);
-      await page.getByRole('button', { name: 'Stop' }).click();
-    });
+  test('an experiment in the workbench offers to run all of its settings', { tags: ['full'] }, async () => {
+    const page = await open('#s=experiments/failover');
+    await page.getByRole('button', { name: 'Run them all' }).click();
+    await page.waitForURL(/#experiment=failover$/);
+    await page.getByRole('button', { name: 'Stop' }).click();
   });
 });

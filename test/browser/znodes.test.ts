@@ -2,11 +2,9 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { SCANS } from './long-reasons.ts';
 import { eventOf, workbench } from './workbench.ts';
 
 const KAFKA = '#s=services/kafka-tree';
@@ -19,7 +17,7 @@ const cardOf = (page: Page, path: string): Locator => page.getByRole('group', { 
 suite('browser', findChromium(), (chromium) => {
   const { open, problems } = workbench(chromium);
 
-  test('the count leads to a stale field, Set changes it, and Undo takes that back', SCANS, async () => {
+  test('the count leads to a stale field, Set changes it, and Undo takes that back', async () => {
     const page = await open(KAFKA);
     await press(page, 'Maximize Znodes');
     await press(page, '2 differ');
@@ -50,43 +48,41 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  inFullRun(() => {
-    test('Find and the palette select a znode by keyboard, and Story keeps its place', async () => {
-      const page = await open(KAFKA, { viewport: { width: 1366, height: 650 } });
-      await page.getByRole('tree').waitFor();
-      const story = page.locator('.story-list');
-      await story.evaluate((box) => void (box.scrollTop = 20));
+  test('Find and the palette select a znode by keyboard, and Story keeps its place', { tags: ['full'] }, async () => {
+    const page = await open(KAFKA, { viewport: { width: 1366, height: 650 } });
+    await page.getByRole('tree').waitFor();
+    const story = page.locator('.story-list');
+    await story.evaluate((box) => void (box.scrollTop = 20));
 
-      await page.getByRole('searchbox', { name: 'Find a znode' }).fill('pay');
-      for (const topic of ['payments', 'payouts']) {
-        await page.keyboard.press('Enter');
-        await cardOf(page, `/brokers/topics/${topic}`).waitFor();
-      }
-      await page.keyboard.press('Escape');
-
-      await page.keyboard.press('Control+k');
-      await page.getByRole('dialog').getByRole('combobox').pressSequentially('/refu');
-      await page.locator('[role=menuitem][data-focused]', { hasText: '/brokers/topics/refunds' }).waitFor();
+    await page.getByRole('searchbox', { name: 'Find a znode' }).fill('pay');
+    for (const topic of ['payments', 'payouts']) {
       await page.keyboard.press('Enter');
-      await page.getByRole('treeitem', { name: /refunds/, selected: true }).waitFor();
+      await cardOf(page, `/brokers/topics/${topic}`).waitFor();
+    }
+    await page.keyboard.press('Escape');
 
-      await press(page, 'Close the details');
-      await story.waitFor();
-      expect(await story.evaluate((box) => box.scrollTop)).toBe(20);
-      expect(problems).toEqual([]);
-    });
+    await page.keyboard.press('Control+k');
+    await page.getByRole('dialog').getByRole('combobox').pressSequentially('/refu');
+    await page.locator('[role=menuitem][data-focused]', { hasText: '/brokers/topics/refunds' }).waitFor();
+    await page.keyboard.press('Enter');
+    await page.getByRole('treeitem', { name: /refunds/, selected: true }).waitFor();
 
-    test('on a phone, the details are under the tree, where a child is added and deleted', async () => {
-      const page = await open(KAFKA, { viewport: { width: 390, height: 844 } });
-      await page.getByRole('tab', { name: 'Znodes' }).click();
-      await page.getByRole('treeitem', { name: /^brokers/ }).click();
-      await press(page, 'Add a child');
-      await page.locator('.zk-input:focus').pressSequentially('seqid\n');
-      await press(cardOf(page, '/brokers'), 'seqid');
-      await press(cardOf(page, '/brokers/seqid'), 'Delete');
-      await page.locator('.zk-input:focus').press('Enter');
-      await page.getByText(/doesn’t exist on .*s3/).waitFor();
-      expect(problems).toEqual([]);
-    });
+    await press(page, 'Close the details');
+    await story.waitFor();
+    expect(await story.evaluate((box) => box.scrollTop)).toBe(20);
+    expect(problems).toEqual([]);
+  });
+
+  test('on a phone, the details are under the tree, where a child is added and deleted', { tags: ['full'] }, async () => {
+    const page = await open(KAFKA, { viewport: { width: 390, height: 844 } });
+    await page.getByRole('tab', { name: 'Znodes' }).click();
+    await page.getByRole('treeitem', { name: /^brokers/ }).click();
+    await press(page, 'Add a child');
+    await page.locator('.zk-input:focus').pressSequentially('seqid\n');
+    await press(cardOf(page, '/brokers'), 'seqid');
+    await press(cardOf(page, '/brokers/seqid'), 'Delete');
+    await page.locator('.zk-input:focus').press('Enter');
+    await page.getByText(/doesn’t exist on .*s3/).waitFor();
+    expect(problems).toEqual([]);
   });
 });

@@ -13,8 +13,7 @@ import { skipPacking } from '../lab/skip-packing.ts';
 import { solutionOf } from '../lab/solutions.ts';
 import { allCommands, memoryTerminal, zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
-import { longBecause } from '../support/long-test.ts';
-import { inFullRun, sampleOf, sampleWhere } from '../support/sample.ts';
+import { sampleOf, sampleWhere } from '../support/sample.ts';
 import { withoutStalls } from '../support/stalls.ts';
 
 /** Runs a command in a terminal, and returns its output without colors. NEW stands for a path that doesn't exist yet. */
@@ -89,7 +88,7 @@ test('serve opens with its addresses, and serve --check --quiet prints only the 
 let listed: Promise<string> | undefined;
 const listCounts = (): Promise<string> => (listed ??= shown('list', 100));
 
-test('list --quiet prints one name per line', longBecause('counting reads every built-in scenario'), async () => {
+test('list --quiet prints one name per line', async () => {
   const counts = await listCounts();
   for (const kind of ['verbs', 'presets', 'invariants', 'rules', 'settings']) {
     const names = (await zablab(['list', kind, '--quiet'])).out.match(/^\S+$/gm);
@@ -97,20 +96,17 @@ test('list --quiet prints one name per line', longBecause('counting reads every 
   }
 });
 
-inFullRun(() => {
-  test('a long run opens with its verdict too, and loses no line of its narration', async () => {
-    const script = '[{ until: all serving }, { alice: create /a }, { repeat: 3000, do: [{ alice: set /a x }] }]';
-    const stdin = `name: a\nmode: coarse\nclients: [alice]\nscript: ${script}\n`;
-    const { out, err } = await zablab(['run', '-', '--level', 'story'], { stdin });
-    expect(err + out).toMatch(/^OK: /);
-    expect(out.match(/(?<=ok \(version )\d+/g)?.map(Number)).toEqual(Array.from({ length: 3000 }, (_, i) => i + 1));
-  });
+test('a long run opens with its verdict too, and loses no line of its narration', { tags: ['full'] }, async () => {
+  const script = '[{ until: all serving }, { alice: create /a }, { repeat: 3000, do: [{ alice: set /a x }] }]';
+  const stdin = `name: a\nmode: coarse\nclients: [alice]\nscript: ${script}\n`;
+  const { out, err } = await zablab(['run', '-', '--level', 'story'], { stdin });
+  expect(err + out).toMatch(/^OK: /);
+  expect(out.match(/(?<=ok \(version )\d+/g)?.map(Number)).toEqual(Array.from({ length: 3000 }, (_, i) => i + 1));
 });
 
 // A benchmark takes seconds, even with --quick.
 test.for(sampleWhere(ANSWERS, ([line]) => !line.startsWith('bench')))(
   '%s opens with its answer, and --quiet keeps only that',
-  longBecause('it runs a whole command twice'),
   async ([line, answer]) => {
     skipPacking();
     const [whole, quiet] = [await shown(line), await shown(`${line} --quiet`)];
@@ -132,19 +128,15 @@ test.for([
   'list --search leader',
   `logs ${['s1', 's2', 's3'].map((name) => `test/serverlog/samples/wiped-server/${name}.txt`).join(' ')}`,
   `inspect ${LONG_HISTORY}`,
-])(
-  '%s is shortened to fit a screen, unless it has --level or goes to a pipe',
-  longBecause('a search reads every built-in scenario'),
-  async (line) => {
-    const countLines = (text: string): number => text.split('\n').length;
-    const short = await shown(line, 100);
-    expect(countLines(short)).toBeLessThanOrEqual(45);
-    const [flag = ''] = /--level \w+/.exec(short) ?? [];
-    const [whole, piped] = [await zablab(`${line} ${flag}`.split(' '), { isTerminal: true, columns: 100 }), await zablab(line.split(' '))];
-    expect(whole.out.length).toBeGreaterThan(2 * short.length);
-    expect(piped.out).not.toContain('--level');
-  },
-);
+])('%s is shortened to fit a screen, unless it has --level or goes to a pipe', async (line) => {
+  const countLines = (text: string): number => text.split('\n').length;
+  const short = await shown(line, 100);
+  expect(countLines(short)).toBeLessThanOrEqual(45);
+  const [flag = ''] = /--level \w+/.exec(short) ?? [];
+  const [whole, piped] = [await zablab(`${line} ${flag}`.split(' '), { isTerminal: true, columns: 100 }), await zablab(line.split(' '))];
+  expect(whole.out.length).toBeGreaterThan(2 * short.length);
+  expect(piped.out).not.toContain('--level');
+});
 
 test('no help, list, or error is wider than the terminal', async () => {
   const lists = ['verbs', 'presets', 'invariants', 'rules', 'settings'].map((kind) => `list ${kind}`);

@@ -9,7 +9,6 @@ import { findMutation } from '../../src/mutations/catalog.ts';
 import { makeSeedRunner } from '../../src/search/hunt/campaign.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
-import { longBecause } from '../support/long-test.ts';
 import { everyNth } from '../support/sample.ts';
 
 function measure(id: string, budgetMs: number, runsMax = Infinity) {
@@ -17,19 +16,15 @@ function measure(id: string, budgetMs: number, runsMax = Infinity) {
   for (let next = steps.next(); ; next = steps.next()) if (next.done === true) return next.value;
 }
 
-test(
-  'the benchmark finds what the default hunt finds, tells a broken rule from its harm, and names a miss',
-  longBecause('it searches for harm and minimizes it'),
-  async () => {
-    const results = [measure('commit-with-minority', Infinity), measure('ZOOKEEPER-4306', -1)];
-    const { found } = JSON.parse(
-      (await zablab(['hunt', '--bug', 'commit-with-minority', '--runs', '50', '--jobs', '1', '--no-shrink', '--json'])).out,
-    );
-    expect(results[0]!.hunts).toMatchObject([{ property: found[0].property, runs: found[0].seed, harm: 'I-LOSS' }]);
-    expect(formatHuntTable(results)).toContain('→ I-LOSS');
-    expect(formatHuntSummary(results)).toContain('Missed: ZOOKEEPER-4306');
-  },
-);
+test('the benchmark finds what the default hunt finds, tells a broken rule from its harm, and names a miss', async () => {
+  const results = [measure('commit-with-minority', Infinity), measure('ZOOKEEPER-4306', -1)];
+  const { found } = JSON.parse(
+    (await zablab(['hunt', '--bug', 'commit-with-minority', '--runs', '50', '--jobs', '1', '--no-shrink', '--json'])).out,
+  );
+  expect(results[0]!.hunts).toMatchObject([{ property: found[0].property, runs: found[0].seed, harm: 'I-LOSS' }]);
+  expect(formatHuntTable(results)).toContain('→ I-LOSS');
+  expect(formatHuntSummary(results)).toContain('Missed: ZOOKEEPER-4306');
+});
 
 test('a limit on runs ends a hunt at that seed', () => {
   const result = measure('ZOOKEEPER-4306', Infinity, 2);
@@ -69,7 +64,7 @@ test('a result names a clock that could end its runs, and so does the command th
   expect(out).toContain('npx zablab bench hunt --quick --runs 2 --cpu-limit 5s --markdown');
 });
 
-test('each seed that `releases` names still finds its bug', longBecause('it runs one seed for each sampled bug'), () => {
+test('each seed that `releases` names still finds its bug', () => {
   const found = readHuntResults().hunts.filter(({ hunts }) => hunts[0]!.property !== null);
   const stale = everyNth(found, 16).filter(({ mutation, hunts }) => {
     const { find } = makeSeedRunner(singleBugSettings(findMutation(mutation)!))(hunts[0]!.runs);

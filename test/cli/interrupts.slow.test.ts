@@ -11,7 +11,6 @@ import { solutionOf } from '../lab/solutions.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
 import { sampleWhere } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
 
 const LAUNCHER = 'src/cli/zablab.mjs';
 const folder = newFolder();
@@ -71,7 +70,6 @@ const SIGNALED = Object.entries(LONG).map(([name, argv], i) => [name, i % 2 === 
 
 test.concurrent.for(sampleWhere(SIGNALED, ([name]) => SAMPLE.includes(name)))(
   '%s stops on %s and leaves no process or temporary file',
-  longBecause('each command runs for four seconds before the signal'),
   async ([, signal, argv], { expect, onTestFinished }) => {
     const temporary = newFolder();
     const child = spawn(process.execPath, [LAUNCHER, ...argv], {
@@ -97,16 +95,12 @@ test.concurrent.for([
   ['run', ENDLESS],
   ['explore', 'models/one-write'],
   ['serve', '--port', '0', '--control-port', '0', '--data', at('looping')],
-])(
-  "%s ends by itself when a rule in the user's file doesn't return",
-  longBecause('it starts a process, which has to spend its CPU limit'),
-  async (argv, { expect, onTestFinished }) => {
-    const child = spawn(process.execPath, [LAUNCHER, ...argv, '--bug', at('loop.mjs')], { stdio: ['ignore', 'ignore', 'pipe'] });
-    onTestFinished(() => void child.kill('SIGKILL'));
-    const [err, [code]] = await Promise.all([text(child.stderr), once(child, 'exit')]);
-    expect({ code, err }).toEqual({ code: 2, err: expect.stringMatching(/^zablab: .*loop\.mjs: voteBeats doesn't return\..*\n$/) });
-  },
-);
+])("%s ends by itself when a rule in the user's file doesn't return", async (argv, { expect, onTestFinished }) => {
+  const child = spawn(process.execPath, [LAUNCHER, ...argv, '--bug', at('loop.mjs')], { stdio: ['ignore', 'ignore', 'pipe'] });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  const [err, [code]] = await Promise.all([text(child.stderr), once(child, 'exit')]);
+  expect({ code, err }).toEqual({ code: 2, err: expect.stringMatching(/^zablab: .*loop\.mjs: voteBeats doesn't return\..*\n$/) });
+});
 
 /** A path below a file, so that nothing can be created there. */
 const NOWHERE = join(ENDLESS, 'out');

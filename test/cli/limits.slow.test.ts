@@ -10,8 +10,7 @@ import { gzipSync } from 'node:zlib';
 import { beforeAll, expect, test } from 'vitest';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
-import { longBecause } from '../support/long-test.ts';
-import { everyNth, inFullRun } from '../support/sample.ts';
+import { everyNth } from '../support/sample.ts';
 
 const LAUNCHER = 'src/cli/zablab.mjs';
 
@@ -53,16 +52,10 @@ test.for([
   expect(peakMb).toBeLessThan(300);
 });
 
-inFullRun(() => {
-  test(
-    "the limit on embedded files covers all of a scenario's servers together",
-    longBecause('its input has to exceed the memory of a process'),
-    async () => {
-      const { code, err, peakMb } = await capped(['run', '-'], [embedding(12, 50)]);
-      expect({ code, err }).toEqual({ code: 2, err: expect.stringContaining('--max-size') });
-      expect(peakMb).toBeLessThan(300);
-    },
-  );
+test("the limit on embedded files covers all of a scenario's servers together", { tags: ['full'] }, async () => {
+  const { code, err, peakMb } = await capped(['run', '-'], [embedding(12, 50)]);
+  expect({ code, err }).toEqual({ code: 2, err: expect.stringContaining('--max-size') });
+  expect(peakMb).toBeLessThan(300);
 });
 
 test('--max-data sets that limit', async () => {
@@ -74,7 +67,6 @@ test('--max-data sets that limit', async () => {
 // CI tries one command that makes a single run, and one that hunts.
 test.for(everyNth(['run -', 'explain -', 'hunt - --sweep', 'hunt - --from-script --runs 1'], 3))(
   '%s stops with a message when it fills the heap',
-  longBecause('it fills the heap of a process'),
   async (command) => {
     const workload = 'workload: { clients: app, do: set / $n, size: 900KB, outstanding: 10 }';
     const { code, err } = await capped(command.split(' '), [`name: Large\nclients: [app]\nscript:\n  - ${workload}\n  - wait: 30s\n`]);
@@ -82,21 +74,15 @@ test.for(everyNth(['run -', 'explain -', 'hunt - --sweep', 'hunt - --from-script
   },
 );
 
-inFullRun(() => {
-  test(
-    'inspect refuses a small snapshot that fills the heap once it is unpacked',
-    longBecause('it fills the heap of a process'),
-    async () => {
-      const int = (n: number): Buffer => Buffer.from(n.toString(16).padStart(8, '0'), 'hex');
-      const sized = (value: string): Buffer[] => [int(value.length), Buffer.from(value)];
-      const znode = (path: string): Buffer[] => [...sized(path), ...sized(path.padEnd(100_000)), Buffer.alloc(8, 0xff), Buffer.alloc(60)];
-      const znodes = Array.from({ length: 1500 }, (_, i) => znode(i === 0 ? '' : `/n${i}`));
-      const file = join(newFolder(), 'snapshot.1.gz');
-      writeFileSync(file, gzipSync(Buffer.concat([Buffer.from('ZKSN'), int(2), Buffer.alloc(16), ...znodes.flat()]), { level: 1 }));
-      expect(await capped(['inspect', file], [])).toMatchObject({
-        code: 2,
-        err: expect.stringContaining("doesn't fit in 128 MB") as string,
-      });
-    },
-  );
+test('inspect refuses a small snapshot that fills the heap once it is unpacked', { tags: ['full'] }, async () => {
+  const int = (n: number): Buffer => Buffer.from(n.toString(16).padStart(8, '0'), 'hex');
+  const sized = (value: string): Buffer[] => [int(value.length), Buffer.from(value)];
+  const znode = (path: string): Buffer[] => [...sized(path), ...sized(path.padEnd(100_000)), Buffer.alloc(8, 0xff), Buffer.alloc(60)];
+  const znodes = Array.from({ length: 1500 }, (_, i) => znode(i === 0 ? '' : `/n${i}`));
+  const file = join(newFolder(), 'snapshot.1.gz');
+  writeFileSync(file, gzipSync(Buffer.concat([Buffer.from('ZKSN'), int(2), Buffer.alloc(16), ...znodes.flat()]), { level: 1 }));
+  expect(await capped(['inspect', file], [])).toMatchObject({
+    code: 2,
+    err: expect.stringContaining("doesn't fit in 128 MB") as string,
+  });
 });

@@ -6,7 +6,6 @@ import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
-import { longBecause } from '../support/long-test.ts';
 
 const RULE = 'export const followerFsyncsBeforeAck = false;';
 const LAYOUTS: Readonly<Record<string, (name: string) => string>> = {
@@ -38,15 +37,11 @@ test.for([
 test.for([
   ['run --seeds 1..2 --jobs 1', 'own.yaml:5:5: `commits` threw'],
   ['hunt --runs 1 --jobs 1', 'scenario:5:5: `commits` threw'],
-] as const)(
-  '`%s` reports an error in a worker at its line of the scenario',
-  longBecause('each row starts a process and its threads'),
-  ([line, message]) => {
-    const text =
-      'mutations: mine\nscript: [until: all serving, ann: create /a]\ncode:\n  mine: |\n    export const commits = () => { throw new Error("boom"); };\nclients: [ann]\n';
-    const cwd = newFolder();
-    writeFileSync(join(cwd, 'own.yaml'), text);
-    const argv = [resolve('src/cli/zablab.mjs'), ...line.split(' '), 'own.yaml'];
-    expect(spawnSync(process.execPath, argv, { cwd, encoding: 'utf8' }).stdout).toContain(message);
-  },
-);
+] as const)('`%s` reports an error in a worker at its line of the scenario', ([line, message]) => {
+  const text =
+    'mutations: mine\nscript: [until: all serving, ann: create /a]\ncode:\n  mine: |\n    export const commits = () => { throw new Error("boom"); };\nclients: [ann]\n';
+  const cwd = newFolder();
+  writeFileSync(join(cwd, 'own.yaml'), text);
+  const argv = [resolve('src/cli/zablab.mjs'), ...line.split(' '), 'own.yaml'];
+  expect(spawnSync(process.execPath, argv, { cwd, encoding: 'utf8' }).stdout).toContain(message);
+});

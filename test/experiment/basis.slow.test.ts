@@ -3,7 +3,6 @@
 import { expect, test } from 'vitest';
 import { runExperiment } from '../../src/library/run-experiment.ts';
 import { readPackedLink } from '../../src/scenario/link.ts';
-import { longBecause } from '../support/long-test.ts';
 
 const WRITES = 'workload: { clients: app, do: set /k x, rate: 5/s }';
 
@@ -49,7 +48,7 @@ test('a first connection counts only if a fault delays it', async () => {
   expect(Math.max(...runs.slice(0, 3).map(({ measurements }) => measurements['app p99']!))).toBeLessThan(50);
 });
 
-test("a recipe's backlog is latency only if the first connection didn't cause it", longBecause('it measures whole workloads'), async () => {
+test("a recipe's backlog is latency only if the first connection didn't cause it", async () => {
   const lines = ['workload: { clients: app, do: [lock /k, unlock /k], rate: $rate, for: 1.5s }', 'wait: 2s'];
   const { runs } = await ask(['vary: { rate: [10/s, 400/s] }', 'seeds: 1..3'], lines, '[admin, { name: app, count: 3 }]');
   expect(runs.map(({ measurements }) => measurements['app p99']! > 300)).toEqual([false, false, false, true, true, true]);

@@ -10,7 +10,6 @@ import { loadPrograms } from '../../src/library/sandbox/load-programs.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import { repeats } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
 import { listFalseClaims } from './false-claims.ts';
 import { listFalseFacts, REWINDING } from './false-facts.ts';
 import { listFailures } from './generated-failures.ts';
@@ -36,7 +35,7 @@ function examineGenerated() {
 }
 const failures = () => (generated ??= examineGenerated());
 
-test('every fact of a cause is true of the run', longBecause('it replays each rare failure'), () => {
+test('every fact of a cause is true of the run', () => {
   const wrong = failures().flatMap(({ title, text, findings }) =>
     listFalseFacts(text, findings.event, findings.account.cause).map((each) => `${title}: ${each}`),
   );
@@ -66,7 +65,7 @@ test('a condition is false "yet" only if a longer wait makes it true', () => {
   expect(claims.length).toBeGreaterThan(0);
 });
 
-test("the replays' verdicts are true, and change no cause", longBecause('it replays each rare failure'), () => {
+test("the replays' verdicts are true, and change no cause", () => {
   const claims = failures().flatMap(({ title, text, findings }) => {
     const replays = runToCompletion(replayFailedLine(parseScenario(text, 't'), {}, findings));
     const why = concludeLine(findings, replays);

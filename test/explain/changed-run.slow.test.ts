@@ -19,8 +19,7 @@ import { listHuntPlans } from '../../src/search/strategies/strategy.ts';
 import { openRun, runToEnd, type RunOptions } from '../../src/simulation/run-scenario.ts';
 import { describeNote } from '../../src/text/narration/narrate.ts';
 import { attempt } from '../../src/cli/workers/refine-task.ts';
-import { inFullRun, repeats } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
+import { repeats } from '../support/sample.ts';
 
 const FORGETS_WATCHES: DecisionEdit = { layer: 'client', set: 'rearmsWatches', to: false };
 const ALWAYS_SNAPSHOTS: DecisionEdit = { layer: 'zab', set: 'needsSnapshotAfter', to: () => true };
@@ -94,24 +93,22 @@ function expectTrueClaims({ repro, difference, firstEvent }: ChangedRun): void {
   expect(isAfterShift).toBe(timesBefore(mine) !== timesBefore(theirs));
 }
 
-inFullRun(() => {
-  test('every affected seed has a run to show, and what the hunt says about it is true', () => {
-    const seeds = Array.from({ length: repeats(30, 3) }, (_, i) => i + 1);
-    const runs = [FORGETS_WATCHES, WRITES_IN_PLACE].flatMap((edit) =>
-      seeds.flatMap((seed) => changedRun({ mutations: [bugOf(edit)] }, [seed, seed]) ?? []),
-    );
-    runs.forEach(expectTrueClaims);
-    expect(new Set(runs.map(({ difference }) => `${difference.kind} ${difference.isAfterShift}`)).size).toBe(3);
-  });
+test('every affected seed has a run to show, and what the hunt says about it is true', { tags: ['full'] }, () => {
+  const seeds = Array.from({ length: repeats(30, 3) }, (_, i) => i + 1);
+  const runs = [FORGETS_WATCHES, WRITES_IN_PLACE].flatMap((edit) =>
+    seeds.flatMap((seed) => changedRun({ mutations: [bugOf(edit)] }, [seed, seed]) ?? []),
+  );
+  runs.forEach(expectTrueClaims);
+  expect(new Set(runs.map(({ difference }) => `${difference.kind} ${difference.isAfterShift}`)).size).toBe(3);
 });
 
-test('a run in which a client sees something else is preferred to an earlier one', longBecause('it compares two hunts'), () => {
+test('a run in which a client sees something else is preferred to an earlier one', () => {
   const mutations = [bugOf(ALWAYS_SNAPSHOTS), bugOf(FORGETS_WATCHES)];
   expect(changedRun({ mutations }, [2, 2])).toMatchObject({ difference: { kind: 'event' } });
   expect(changedRun({ mutations }, [2, 3])).toMatchObject({ seed: 3, candidates: 2, difference: { kind: 'client' } });
 });
 
-test('the shortened run keeps its kind of difference, and passes', longBecause('it minimizes a changed run'), () => {
+test('the shortened run keeps its kind of difference, and passes', () => {
   const run = changedRun({ mutations: [bugOf(FORGETS_WATCHES)] }, [1, 1], true)!;
   expectTrueClaims(run);
   expect(run.difference).toMatchObject({ kind: 'client', isAfterShift: false });
@@ -126,7 +123,7 @@ test('a change that only a crash probe reaches is shown with that crash', () => 
   expect(run.difference.unchanged?.text).toMatch(/starts and fsyncs log/);
 });
 
-test('a hunt from a script keeps that script in the run that it shows', longBecause('it minimizes a changed run'), () => {
+test('a hunt from a script keeps that script in the run that it shows', () => {
   const script = readBuiltInScenario('failures/leader-crash');
   const run = changedRun({ script, mutations: [bugOf(ALWAYS_SNAPSHOTS)] }, [1, 1], true)!;
   expectTrueClaims(run);
@@ -144,7 +141,7 @@ test("a sealed bug has no run to show, and stays on in both runs of another chan
   expect(difference).not.toEqual(findRunDifference(observed, observeScenario(scenario, { mutations: [] }), true));
 });
 
-test("a change that alters only a seed's second run is counted and shown", longBecause('it hunts with and without the change'), () => {
+test("a change that alters only a seed's second run is counted and shown", () => {
   const { voteBeats } = BUG_FREE_DECISIONS.zab;
   const withLowId = <T extends { leader: number }>(vote: T): T => ({ ...vote, leader: vote.leader > 99 ? -vote.leader : vote.leader });
   const mutations = [bugOf({ layer: 'zab', set: 'voteBeats', to: (one, other) => voteBeats(withLowId(one), withLowId(other)) })];

@@ -15,7 +15,6 @@ import { openRun, runToEnd, type RunOptions } from '../../src/simulation/run-sce
 import { advanceSimulation, openSimulation } from '../../src/simulation/simulation.ts';
 import type { Explanation } from '../../src/explain/steps/explanation.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
-import { longBecause } from '../support/long-test.ts';
 import { sampleWhere } from '../support/sample.ts';
 import { calloutFlaws, cardFlaws } from './picture-flaws.ts';
 import { untoldRequestFlaws } from './untold-requests.ts';
@@ -126,43 +125,39 @@ const SAMPLED_BUGS = [
   'zookeeper-4712',
 ].map((name) => `bugs/${name}`);
 
-test(
-  'every violation of every bug has a few true steps and labels with the requests that it needs, and together they cover all but two invariants',
-  longBecause('it explains a bug for each invariant'),
-  () => {
-    const names = SHIPPED.flatMap(([file]) => /^scenarios\/(bugs\/.*)\.yaml$/.exec(file)?.[1] ?? []);
-    const covered = new Set<string>();
-    const flaws = [...sampleWhere(names, (name) => SAMPLED_BUGS.includes(name)), 'failures/stale-sync'].flatMap((name) => {
-      const scenario = read(name);
-      const result = runToEnd(openRun(scenario));
-      const first = earliestViolation(result);
-      // A later violation is explained only if its invariant is new, which keeps the test short.
-      const wanted = result.properties.flatMap(({ id, violation }) => (violation === first || !covered.has(id) ? (violation ?? []) : []));
-      return wanted.flatMap((violation) => {
-        covered.add(violation.property);
-        const explanation = explain(scenario, {}, violation);
-        const lacksBug = violation === first && name.startsWith('bugs/') && !explanation.steps.some(({ mistake }) => mistake !== undefined);
-        const pictured = violation === first ? [...calloutFlaws(scenario, explanation), ...cardFlaws(scenario, explanation)] : [];
-        const untold = violation === first ? untoldRequestFlaws(scenario, explanation) : [];
-        return [...flawsOf(scenario, explanation), ...pictured, ...untold, ...(lacksBug ? ['no step says what the bug did'] : [])].map(
-          (flaw) => `${name} ${violation.property}: ${flaw}`,
-        );
-      });
+test('every violation of every bug has a few true steps and labels with the requests that it needs, and together they cover all but two invariants', () => {
+  const names = SHIPPED.flatMap(([file]) => /^scenarios\/(bugs\/.*)\.yaml$/.exec(file)?.[1] ?? []);
+  const covered = new Set<string>();
+  const flaws = [...sampleWhere(names, (name) => SAMPLED_BUGS.includes(name)), 'failures/stale-sync'].flatMap((name) => {
+    const scenario = read(name);
+    const result = runToEnd(openRun(scenario));
+    const first = earliestViolation(result);
+    // A later violation is explained only if its invariant is new, which keeps the test short.
+    const wanted = result.properties.flatMap(({ id, violation }) => (violation === first || !covered.has(id) ? (violation ?? []) : []));
+    return wanted.flatMap((violation) => {
+      covered.add(violation.property);
+      const explanation = explain(scenario, {}, violation);
+      const lacksBug = violation === first && name.startsWith('bugs/') && !explanation.steps.some(({ mistake }) => mistake !== undefined);
+      const pictured = violation === first ? [...calloutFlaws(scenario, explanation), ...cardFlaws(scenario, explanation)] : [];
+      const untold = violation === first ? untoldRequestFlaws(scenario, explanation) : [];
+      return [...flawsOf(scenario, explanation), ...pictured, ...untold, ...(lacksBug ? ['no step says what the bug did'] : [])].map(
+        (flaw) => `${name} ${violation.property}: ${flaw}`,
+      );
     });
-    expect(flaws).toEqual([]);
-    // The tests of applications' hunts explain I-APP.
-    expect(PROPERTY_IDS.filter((id) => !covered.has(id))).toEqual([
-      'I-CAUSE',
-      'I-RULE',
-      'I-SPEC',
-      'I-WORK',
-      'I-APP',
-      'I-TIME',
-      'I-LEASE',
-      'I-PREM',
-    ]);
-  },
-);
+  });
+  expect(flaws).toEqual([]);
+  // The tests of applications' hunts explain I-APP.
+  expect(PROPERTY_IDS.filter((id) => !covered.has(id))).toEqual([
+    'I-CAUSE',
+    'I-RULE',
+    'I-SPEC',
+    'I-WORK',
+    'I-APP',
+    'I-TIME',
+    'I-LEASE',
+    'I-PREM',
+  ]);
+});
 
 test.for([
   ['I-CAUSE', 'zookeeper-2623'],

@@ -17,7 +17,6 @@ import { advanceSimulation, openSimulation } from '../../src/simulation/simulati
 import { shortTimeText } from '../../src/text/time.ts';
 import { isWorkloadCall } from '../../src/zookeeper/client/workload.ts';
 import { formatScenario, generateScenario } from '../support/generated-scenarios.ts';
-import { longBecause } from '../support/long-test.ts';
 import { repeats } from '../support/sample.ts';
 
 interface Row {
@@ -93,29 +92,25 @@ function isShown({ from, to, use, place }: Piece, span: Span, rows: readonly Row
 const generated = (seed: number): string => formatScenario(generateScenario(seed)).replace('hardware: { data: 1MB }', '');
 const seeds = (all: number, sample: number): number[] => Array.from({ length: repeats(all, sample) }, (_, i) => 1 + i * 5);
 
-test(
-  "the parts of a generated wait cover it exactly once, and the run's events show each",
-  longBecause('it takes several generated runs to meet every use of time'),
-  () => {
-    const problems: string[] = [];
-    const uses = new Set<string>();
-    for (const seed of seeds(60, 8)) {
-      const { scenario, rows, record } = play(generated(seed));
-      const app = record.subjects.get('app');
-      const requests = [...(app?.timed ?? [])].sort(([a], [b]) => a - b).map(([, span]) => span);
-      const spans = [requests[requests.length >> 1], requests.at(-1), app?.longestWait, ...record.waits.values()];
-      for (const span of spans.flatMap((each) => (each && each.to > each.from ? each : []))) {
-        const pieces = runToCompletion(splitTime(scenario, {}, span)).pieces.toSorted((a, b) => a.from - b.from);
-        const starts = [...pieces.map(({ from }) => from), span.to];
-        if (starts.join() !== [span.from, ...pieces.map(({ to }) => to)].join()) problems.push(`seed ${seed}: a gap or an overlap`);
-        for (const piece of pieces) if (!isShown(piece, span, rows)) problems.push(`seed ${seed}: ${JSON.stringify([piece, span])}`);
-        for (const { use } of pieces) uses.add(use);
-      }
+test("the parts of a generated wait cover it exactly once, and the run's events show each", () => {
+  const problems: string[] = [];
+  const uses = new Set<string>();
+  for (const seed of seeds(60, 8)) {
+    const { scenario, rows, record } = play(generated(seed));
+    const app = record.subjects.get('app');
+    const requests = [...(app?.timed ?? [])].sort(([a], [b]) => a - b).map(([, span]) => span);
+    const spans = [requests[requests.length >> 1], requests.at(-1), app?.longestWait, ...record.waits.values()];
+    for (const span of spans.flatMap((each) => (each && each.to > each.from ? each : []))) {
+      const pieces = runToCompletion(splitTime(scenario, {}, span)).pieces.toSorted((a, b) => a.from - b.from);
+      const starts = [...pieces.map(({ from }) => from), span.to];
+      if (starts.join() !== [span.from, ...pieces.map(({ to }) => to)].join()) problems.push(`seed ${seed}: a gap or an overlap`);
+      for (const piece of pieces) if (!isShown(piece, span, rows)) problems.push(`seed ${seed}: ${JSON.stringify([piece, span])}`);
+      for (const { use } of pieces) uses.add(use);
     }
-    expect(problems).toEqual([]);
-    expect([...uses]).toEqual(expect.arrayContaining(['network', 'disk', 'queue', 'timer', 'election', 'reconnect']));
-  },
-);
+  }
+  expect(problems).toEqual([]);
+  expect([...uses]).toEqual(expect.arrayContaining(['network', 'disk', 'queue', 'timer', 'election', 'reconnect']));
+});
 
 const usOf = (amount: string, unit: string): number => Math.round(Number(amount) * (unit === 's' ? 1e6 : 1e3));
 
@@ -128,54 +123,44 @@ function readSplit(cause: string) {
   return { totalUs, parts, usIn: (words: string): number => parts.find((part) => part.words.includes(words))?.us ?? 0 };
 }
 
-test(
-  'the printed parts of a generated miss add up to the measured figure',
-  longBecause('it explains a generated run for each measure'),
-  () => {
-    const problems: string[] = [];
-    for (const [i, seed] of seeds(60, 3).entries()) {
-      const measure = ['p50', 'p99', 'outage'][i % 3]!;
-      const { result, why } = play(`${generated(seed)}expect: [app has ${measure} below 1us]`);
-      const figure = result.measurements.find(({ name }) => name === `app ${measure}`)?.value ?? null;
-      if (figure === null || result.expectations.slice(0, -1).some(({ ok }) => !ok)) continue;
-      const cause = why();
-      const { totalUs, parts } = readSplit(cause);
-      const sum = parts.reduce((total, { us }) => total + us, 0);
-      if (Math.abs(totalUs - figure) > figure / 100 || (parts.length > 0 && sum !== totalUs))
-        problems.push(`seed ${seed}, ${figure}: ${cause}`);
-    }
-    expect(problems).toEqual([]);
-  },
-);
+test('the printed parts of a generated miss add up to the measured figure', () => {
+  const problems: string[] = [];
+  for (const [i, seed] of seeds(60, 3).entries()) {
+    const measure = ['p50', 'p99', 'outage'][i % 3]!;
+    const { result, why } = play(`${generated(seed)}expect: [app has ${measure} below 1us]`);
+    const figure = result.measurements.find(({ name }) => name === `app ${measure}`)?.value ?? null;
+    if (figure === null || result.expectations.slice(0, -1).some(({ ok }) => !ok)) continue;
+    const cause = why();
+    const { totalUs, parts } = readSplit(cause);
+    const sum = parts.reduce((total, { us }) => total + us, 0);
+    if (Math.abs(totalUs - figure) > figure / 100 || (parts.length > 0 && sum !== totalUs))
+      problems.push(`seed ${seed}, ${figure}: ${cause}`);
+  }
+  expect(problems).toEqual([]);
+});
 
-test(
-  'the errors of a generated miss have the names, counts, and times of their replies',
-  longBecause('only some generated runs have errors'),
-  () => {
-    let checked = 0;
-    for (const seed of seeds(60, 10)) {
-      const { rows, result, why } = play(`${generated(seed)}expect: [app has errors below 1]`);
-      const replies = rows.flatMap(({ at, notes }) =>
-        notes.flatMap((note) => ('call' in note && isWorkloadCall(note.call) ? { at, note } : [])),
-      );
-      const isPlain = replies.every(
-        ({ note }) => note.type !== 'client-sequence' && !('operation' in note && note.operation.op === 'multi'),
-      );
-      const errors = replies.flatMap(({ at, note }) =>
-        note.type === 'client-returned' && note.error !== 'OK' ? { at, name: note.error } : [],
-      );
-      if (!isPlain || errors.length === 0 || result.expectations.slice(0, -1).some(({ ok }) => !ok)) continue;
-      const cause = why();
-      for (const name of new Set(errors.map((each) => each.name))) {
-        const times = errors.filter((each) => each.name === name).map(({ at }) => shortTimeText(at));
-        const when = times[0] === times.at(-1) ? `at ${times[0]}` : `between ${times[0]} and ${times.at(-1)}`;
-        expect(cause).toContain(` ${times.length} got ${name} ${when}`);
-        checked += 1;
-      }
+test('the errors of a generated miss have the names, counts, and times of their replies', () => {
+  let checked = 0;
+  for (const seed of seeds(60, 10)) {
+    const { rows, result, why } = play(`${generated(seed)}expect: [app has errors below 1]`);
+    const replies = rows.flatMap(({ at, notes }) =>
+      notes.flatMap((note) => ('call' in note && isWorkloadCall(note.call) ? { at, note } : [])),
+    );
+    const isPlain = replies.every(({ note }) => note.type !== 'client-sequence' && !('operation' in note && note.operation.op === 'multi'));
+    const errors = replies.flatMap(({ at, note }) =>
+      note.type === 'client-returned' && note.error !== 'OK' ? { at, name: note.error } : [],
+    );
+    if (!isPlain || errors.length === 0 || result.expectations.slice(0, -1).some(({ ok }) => !ok)) continue;
+    const cause = why();
+    for (const name of new Set(errors.map((each) => each.name))) {
+      const times = errors.filter((each) => each.name === name).map(({ at }) => shortTimeText(at));
+      const when = times[0] === times.at(-1) ? `at ${times[0]}` : `between ${times[0]} and ${times.at(-1)}`;
+      expect(cause).toContain(` ${times.length} got ${name} ${when}`);
+      checked += 1;
     }
-    expect(checked).toBeGreaterThan(2);
-  },
-);
+  }
+  expect(checked).toBeGreaterThan(2);
+});
 
 function explain(head: string, lines: string, limit: string): string {
   const setup = 'until: all serving, admin: create /k, until: app is connected';
@@ -187,18 +172,14 @@ const writes = (pace: string): string => `{ workload: { clients: app, do: set /k
 const FAR =
   'sites: { east: [s1, app], west: [s2, s3] }\nnetwork: { between: { east - west: 40ms } }\nclients: [admin, { name: app, servers: east }]';
 
-test.each(['rate: 2/s', 'rate: 300/s'])(
-  'a round trip between sites counts as network, even if fsyncs serve batches (%s)',
-  longBecause('it takes hundreds of writes to fill the batches'),
-  (pace) => {
-    const cause = explain(FAR, `{ disk: { server: all, slow: 10 } }, ${writes(pace)}, wait: 1s`, 'app has p50 below 20ms');
-    expect(cause).toContain('80');
-    expect(cause).toContain('between east and west');
-    expect(readSplit(cause).usIn('network')).toBeGreaterThanOrEqual(80_000);
-    expect(readSplit(cause).usIn('network')).toBeLessThan(90_000);
-    expect(readSplit(cause).usIn('disks')).toBeGreaterThan(readSplit(cause).usIn('queues'));
-  },
-);
+test.each(['rate: 2/s', 'rate: 300/s'])('a round trip between sites counts as network, even if fsyncs serve batches (%s)', (pace) => {
+  const cause = explain(FAR, `{ disk: { server: all, slow: 10 } }, ${writes(pace)}, wait: 1s`, 'app has p50 below 20ms');
+  expect(cause).toContain('80');
+  expect(cause).toContain('between east and west');
+  expect(readSplit(cause).usIn('network')).toBeGreaterThanOrEqual(80_000);
+  expect(readSplit(cause).usIn('network')).toBeLessThan(90_000);
+  expect(readSplit(cause).usIn('disks')).toBeGreaterThan(readSplit(cause).usIn('queues'));
+});
 
 test.each([
   [

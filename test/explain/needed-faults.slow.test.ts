@@ -3,7 +3,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { zablab } from '../support/command-line.ts';
-import { inFullRun } from '../support/sample.ts';
 
 async function explain(head: string, script: readonly string[]) {
   const stdin = `${head}\nscript:\n${script.map((line) => `  - ${line}\n`).join('')}`;
@@ -21,27 +20,25 @@ const CLAUSES: Readonly<Record<string, RegExp>> = {
   wipe: new RegExp(String.raw`s\d's data directory is wiped|directories of ${LIST} are wiped`, 'g'),
 };
 
-inFullRun(() => {
-  test('the steps of a generated loss name each needed fault, and follow the write', async () => {
-    const down = fc.tuple(fc.constantFrom('kill', 'power-loss', 'stop'), fc.constantFrom([], [], ['wait: 300ms']));
-    const plans = fc.constantFrom(3, 5).chain((size) => fc.tuple(fc.array(down, { minLength: size, maxLength: size }), fc.boolean()));
-    await fc.assert(
-      fc.asyncProperty(plans, async ([downs, isInTurn]) => {
-        const stops = downs.map(([verb, pause], i) => [`${verb}: s${i + 1}`, ...pause]);
-        const wipes = downs.map((_, i) => `wipe: s${i + 1}`);
-        const faults = isInTurn ? stops.flatMap((lines, i) => [...lines, wipes[i]!]) : [...stops.flat(), ...wipes];
-        const script = ['until: all serving', 'bob: create /a x', 'wait: 1s', ...faults, 'start: all', 'until: all serving'];
-        const { steps, needed } = await explain(`ensemble: { servers: ${downs.length} }\nclients: [bob]`, script);
-        expect(needed.length).toBeGreaterThan(1);
-        expect(
-          needed.filter(([verb, server]) => !steps.match(CLAUSES[verb]!)?.join().includes(server)),
-          steps,
-        ).toEqual([]);
-        expect(steps).toMatch(/bob creates \/a.*\/a doesn't exist on/);
-      }),
-      { numRuns: 60, endOnFailure: true },
-    );
-  });
+test('the steps of a generated loss name each needed fault, and follow the write', { tags: ['full'] }, async () => {
+  const down = fc.tuple(fc.constantFrom('kill', 'power-loss', 'stop'), fc.constantFrom([], [], ['wait: 300ms']));
+  const plans = fc.constantFrom(3, 5).chain((size) => fc.tuple(fc.array(down, { minLength: size, maxLength: size }), fc.boolean()));
+  await fc.assert(
+    fc.asyncProperty(plans, async ([downs, isInTurn]) => {
+      const stops = downs.map(([verb, pause], i) => [`${verb}: s${i + 1}`, ...pause]);
+      const wipes = downs.map((_, i) => `wipe: s${i + 1}`);
+      const faults = isInTurn ? stops.flatMap((lines, i) => [...lines, wipes[i]!]) : [...stops.flat(), ...wipes];
+      const script = ['until: all serving', 'bob: create /a x', 'wait: 1s', ...faults, 'start: all', 'until: all serving'];
+      const { steps, needed } = await explain(`ensemble: { servers: ${downs.length} }\nclients: [bob]`, script);
+      expect(needed.length).toBeGreaterThan(1);
+      expect(
+        needed.filter(([verb, server]) => !steps.match(CLAUSES[verb]!)?.join().includes(server)),
+        steps,
+      ).toEqual([]);
+      expect(steps).toMatch(/bob creates \/a.*\/a doesn't exist on/);
+    }),
+    { numRuns: 60, endOnFailure: true },
+  );
 });
 
 test('equal faults share a step, even if each follows its own kill', async () => {

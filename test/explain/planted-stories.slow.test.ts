@@ -4,7 +4,6 @@ import { expect, test } from 'vitest';
 import { readPlantedBugs } from '../../scripts/planted-bugs/planted-bug.ts';
 import { importWithPlantedBugs } from '../../scripts/planted-bugs/switchable-build.ts';
 import { everyNth, repeats } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
 import type * as Stories from './minimized-story.ts';
 
 const STALE_INDEX = {
@@ -49,7 +48,7 @@ function countMentions(story: string, request: string): number {
   return [...folded, ...phrases.map((phrase) => story.split(phrase).length - 1)].reduce((sum, count) => sum + count);
 }
 
-test('each request on a znode that the last step names is mentioned', longBecause('it minimizes a run of each sampled bug'), () => {
+test('each request on a znode that the last step names is mentioned', () => {
   const missing: string[] = [];
   let checked = 0;
   for (const { id, scenario } of everyNth(readPlantedBugs(), 5)) {
@@ -126,12 +125,8 @@ test("a client's calls keep their order and their times, and one that hangs says
   );
 });
 
-test(
-  "a delay that only makes the invariant excuse the harm isn't offered",
-  longBecause('it replays the run with each message delayed'),
-  () => {
-    const message = withPlantedBug('one-pending-sync', () => findPreventingDelay(TWO_SYNCS));
+test("a delay that only makes the invariant excuse the harm isn't offered", () => {
+  const message = withPlantedBug('one-pending-sync', () => findPreventingDelay(TWO_SYNCS));
 
-    expect(message?.at).toBeLessThan(3_010_000);
-  },
-);
+  expect(message?.at).toBeLessThan(3_010_000);
+});

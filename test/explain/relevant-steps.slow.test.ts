@@ -2,7 +2,6 @@
 
 import { expect, test } from 'vitest';
 import { zablab } from '../support/command-line.ts';
-import { longBecause } from '../support/long-test.ts';
 
 const explain = async (stdin: string, ...flags: string[]): Promise<string> => (await zablab(['explain', '-', ...flags], { stdin })).out;
 const stepsOf = (out: string): string => out.slice(0, out.indexOf('With this seed'));
@@ -15,17 +14,13 @@ test.each([
   'isolate: s1, wait: 300ms, heal',
   // A server without data would get a snapshot, and that step brings the fault back with a mark.
   'bob: sync /, wait: 1s, stop: s1, wait: 1s, start: s1, until: all serving',
-])(
-  'a cleared fault and its repair are left out: %s',
-  longBecause('an explanation replays the run without each fault'),
-  async (harmless) => {
-    const script = `until: all serving, ${harmless}, bob: create /invoice, wait: 1s, power-loss: all, start: all, wait: 5s`;
-    const out = await explain(`name: t\nensemble: { forceSync: false }\nclients: [{ name: bob, servers: s3 }]\nscript: [${script}]`);
-    expect(out).toContain('(not needed)');
-    expect(stepsOf(out)).toContain('lose power');
-    expect(stepsOf(out)).not.toMatch(/paused|resumes|link|partition|heals|shuts down|s1 restarts/);
-  },
-);
+])('a cleared fault and its repair are left out: %s', async (harmless) => {
+  const script = `until: all serving, ${harmless}, bob: create /invoice, wait: 1s, power-loss: all, start: all, wait: 5s`;
+  const out = await explain(`name: t\nensemble: { forceSync: false }\nclients: [{ name: bob, servers: s3 }]\nscript: [${script}]`);
+  expect(out).toContain('(not needed)');
+  expect(stepsOf(out)).toContain('lose power');
+  expect(stepsOf(out)).not.toMatch(/paused|resumes|link|partition|heals|shuts down|s1 restarts/);
+});
 
 test("a create's NONODE leads to whoever deleted the parent", async () => {
   const source = `export async function writer(zk) { await zk.sleep(1000); await zk.create('/shards'); await zk.sleep(4000); await zk.create('/shards/b'); }

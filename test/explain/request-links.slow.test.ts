@@ -15,7 +15,6 @@ import { advanceSimulation, openSimulation } from '../../src/simulation/simulati
 import type { RequestLife } from '../../src/view/record/requests.ts';
 import { errorOf } from '../../src/zookeeper/client/sequence.ts';
 import '../programs/run-program.ts';
-import { longBecause } from '../support/long-test.ts';
 import { repeats, sampleOf } from '../support/sample.ts';
 import { generateProgram } from './generated-programs.ts';
 import { makePacketOracle, type WireRequest } from './packet-oracle.ts';
@@ -136,7 +135,7 @@ function listHitFlaws(replayed: ReplayedRun, wire: readonly WireRequest[], count
 
 const FIRST_SEEDS = sampleOf([1, 201, 401, 601, 801], 1);
 
-test.for(FIRST_SEEDS)('the record and the steps agree with the packets, from seed %i', longBecause('it explains each program'), (first) => {
+test.for(FIRST_SEEDS)('the record and the steps agree with the packets, from seed %i', (first) => {
   const counts: Record<string, number> = {};
   const count: Tally = (what) => void (counts[what] = (counts[what] ?? 0) + 1);
 

@@ -24,8 +24,7 @@ import { gradeOf } from '../lab/solutions.ts';
 import { runProgram } from '../programs/run-program.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
-import { longBecause } from '../support/long-test.ts';
-import { inFullRun, sampleOf, sampleWhere } from '../support/sample.ts';
+import { sampleOf, sampleWhere } from '../support/sample.ts';
 import { APPLICATION_MISTAKES } from './mistakes/applications.ts';
 import { LOCK_MISTAKES } from './mistakes/locks.ts';
 import { QUEUE_MISTAKES } from './mistakes/work-queue.ts';
@@ -100,7 +99,6 @@ const SIMILAR_MISTAKES = new Set([
 
 test.for(sampleWhere(Object.entries(QUEUE_MISTAKES), ([name]) => !SIMILAR_MISTAKES.has(name)))(
   'a work queue that %s',
-  longBecause('a queue that gets stuck runs until its deadline'),
   ([name, { tells, order, innocent }]) => {
     const { steps } = failQueue(name);
     expectTold(steps, tells, innocent);
@@ -146,30 +144,20 @@ const KINDS_OF_FAILURE = [
   ["an application's failed line", () => failQueue('makes its claims persistent')],
 ] as const;
 
-test.for(sampleOf(KINDS_OF_FAILURE, 2))(
-  "explain tells the grade's steps for %s",
-  longBecause('it grades an answer, and then explains its failure'),
-  async ([, fail]) => {
-    const { scenario, steps } = fail();
-    const file = join(newFolder(), 'run.yaml');
-    writeFileSync(file, scenario);
-    const { out } = await zablab(['explain', file]);
-    for (const title of titlesOf(steps)) expect(out).toContain(title);
-    expect(out).not.toContain('hits the bug');
-  },
-);
+test.for(sampleOf(KINDS_OF_FAILURE, 2))("explain tells the grade's steps for %s", async ([, fail]) => {
+  const { scenario, steps } = fail();
+  const file = join(newFolder(), 'run.yaml');
+  writeFileSync(file, scenario);
+  const { out } = await zablab(['explain', file]);
+  for (const title of titlesOf(steps)) expect(out).toContain(title);
+  expect(out).not.toContain('hits the bug');
+});
 
-inFullRun(() => {
-  test(
-    "the workbench tells the grade's steps, and its picture shows the harmed item in place of the latest one",
-    longBecause('it replays a run of lab 5 without each fault'),
-    () => {
-      const { scenario, steps } = failQueue('names jobs after their orders, and keeps no record');
-      const { explanation, stages } = explainFile(scenario)!;
-      expect(titlesOf(explanation.steps)).toEqual(titlesOf(steps));
-      expect(stages.at(-1)?.application?.znodes.flatMap((row) => (row?.kind === 'deleted' ? row.path : []))).toEqual(['/queue/order-3']);
-    },
-  );
+test("the workbench tells the grade's steps, and its picture shows the harmed item in place of the latest one", { tags: ['full'] }, () => {
+  const { scenario, steps } = failQueue('names jobs after their orders, and keeps no record');
+  const { explanation, stages } = explainFile(scenario)!;
+  expect(titlesOf(explanation.steps)).toEqual(titlesOf(steps));
+  expect(stages.at(-1)?.application?.znodes.flatMap((row) => (row?.kind === 'deleted' ? row.path : []))).toEqual(['/queue/order-3']);
 });
 
 test("the workbench tells the grade's steps for an error in a lock", () => {

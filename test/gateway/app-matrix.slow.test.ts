@@ -16,7 +16,6 @@ import { openRun } from '../../src/simulation/run-scenario.ts';
 import { clientOf } from '../real/clients/node-client.ts';
 import { memoryTerminal, zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
-import { longBecause } from '../support/long-test.ts';
 import { sampleOf } from '../support/sample.ts';
 import { tcpClient, type TcpClient } from '../support/tcp-client.ts';
 
@@ -143,7 +142,7 @@ const HOSTS = [
   ['zablab/node', withNode, []],
 ] as const;
 
-test.for(sampleOf(HOSTS, 2))('%s', longBecause('it reconnects the application for every line'), async ([, start, impossible]) => {
+test.for(sampleOf(HOSTS, 2))('%s', async ([, start, impossible]) => {
   const record = join(newFolder(), 'matrix.ndjson');
   const host = await start(record);
   const explained = new Set<string>();

@@ -12,9 +12,7 @@ import { makeEnsembleSpec } from '../../src/ensemble/spec.ts';
 import { watchResourceLimits } from '../../src/gateway/limits.ts';
 import { OPEN_ACL_UNSAFE } from '../../src/zookeeper/server/protocol.ts';
 import { newFolder } from '../support/folder.ts';
-import { longBecause } from '../support/long-test.ts';
 import { tcpClient, type Call } from '../support/tcp-client.ts';
-import { inFullRun } from '../support/sample.ts';
 
 /** Each value differs, because equal ones share their memory when a directory is opened again. */
 const createLarge = (n: number): Call => ({
@@ -60,7 +58,7 @@ async function portOf({ stdout }: ChildProcess): Promise<number> {
 const WARNING = /^(zablab: )?memory: this process has used most of its 64 MB.* start with \S+=128$/m;
 const END = /^(zablab: )?memory: this process has used all of its 64 MB.* start with \S+=128$/m;
 
-test('zablab serve warns and then exits before it runs out of memory', longBecause("it fills a process's heap"), async () => {
+test('zablab serve warns and then exits before it runs out of memory', async () => {
   const { acknowledged, code, err } = await outgrow(join('src', 'cli', 'zablab.mjs'), 'serve', '--port', '0', '--control', '0');
   expect(acknowledged).toBeGreaterThan(100);
   expect(err).toMatch(WARNING);
@@ -69,77 +67,63 @@ test('zablab serve warns and then exits before it runs out of memory', longBecau
   expect(code).toBe(2);
 });
 
-inFullRun(() => {
-  test(
-    'serve --data reopens a directory that it filled up to its limit, and refuses it with less memory',
-    longBecause("it fills a process's heap, and starts two more on its directory"),
-    async () => {
-      const argv = [join('src', 'cli', 'zablab.mjs'), 'serve', '--port', '0', '--control', '0', '--data', newFolder()];
-      const { acknowledged, err } = await outgrow(...argv);
-      expect(err).toMatch(END);
-      const child = spawn(process.execPath, [`--max-old-space-size=${MEMORY_MB}`, ...argv], { stdio: ['ignore', 'pipe', 'ignore'] });
-      onTestFinished(() => void child.kill('SIGKILL'));
-      const client = await tcpClient(await portOf(child));
-      await client.handshake();
-      const listed = JSON.stringify(await client.call({ op: 'getChildren', path: '/', watch: false }));
-      expect(listed.match(/large-/g)?.length).toBeGreaterThanOrEqual(acknowledged);
-      child.kill('SIGKILL');
-      await once(child, 'exit');
-      const smaller = spawnSync(process.execPath, [`--max-old-space-size=${MEMORY_MB / 2}`, ...argv], {
-        encoding: 'utf8',
-        timeout: 60_000,
-      });
-      expect(smaller.stderr).toContain("doesn't fit into this process's 32 MB");
-      expect(smaller.status).toBe(2);
-    },
-  );
+test('serve --data reopens a directory that it filled up to its limit, and refuses it with less memory', { tags: ['full'] }, async () => {
+  const argv = [join('src', 'cli', 'zablab.mjs'), 'serve', '--port', '0', '--control', '0', '--data', newFolder()];
+  const { acknowledged, err } = await outgrow(...argv);
+  expect(err).toMatch(END);
+  const child = spawn(process.execPath, [`--max-old-space-size=${MEMORY_MB}`, ...argv], { stdio: ['ignore', 'pipe', 'ignore'] });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  const client = await tcpClient(await portOf(child));
+  await client.handshake();
+  const listed = JSON.stringify(await client.call({ op: 'getChildren', path: '/', watch: false }));
+  expect(listed.match(/large-/g)?.length).toBeGreaterThanOrEqual(acknowledged);
+  child.kill('SIGKILL');
+  await once(child, 'exit');
+  const smaller = spawnSync(process.execPath, [`--max-old-space-size=${MEMORY_MB / 2}`, ...argv], {
+    encoding: 'utf8',
+    timeout: 60_000,
+  });
+  expect(smaller.stderr).toContain("doesn't fit into this process's 32 MB");
+  expect(smaller.status).toBe(2);
 });
 
-test(
-  'serve --data refuses a directory whose logs fit in memory until the servers replay them',
-  longBecause('it takes 70,000 znodes to outgrow the heap in a replay'),
-  async () => {
-    const argv = [join('src', 'cli', 'zablab.mjs'), 'serve', '--port', '0', '--control', '0', '--fast-start', '--data', newFolder()];
-    const child = spawn(process.execPath, argv, { stdio: ['ignore', 'pipe', 'ignore'] });
-    onTestFinished(() => void child.kill('SIGKILL'));
-    const client = await tcpClient(await portOf(child));
-    await client.handshake();
-    const create = { op: 'create', path: '/n', data: null, acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT_SEQUENTIAL' } as const;
-    for (let i = 0; i < 140; i++) await client.call({ op: 'multi', ops: Array.from({ length: 500 }, () => create) });
-    child.kill('SIGKILL');
-    await once(child, 'exit');
-    // Servers that are down replay their logs too, in the check for damaged files.
-    const stopped = join(newFolder(), 'stopped.yaml');
-    writeFileSync(stopped, 'name: stopped\nstart: none\n');
-    for (const scenario of [[], [stopped]]) {
-      const { status, stderr } = spawnSync(process.execPath, [`--max-old-space-size=${MEMORY_MB}`, ...argv, ...scenario], {
-        encoding: 'utf8',
-        timeout: 120_000,
-      });
-      expect([status, stderr]).toEqual([2, expect.stringContaining("doesn't fit into this process's 64 MB")]);
-    }
-  },
-);
+test('serve --data refuses a directory whose logs fit in memory until the servers replay them', async () => {
+  const argv = [join('src', 'cli', 'zablab.mjs'), 'serve', '--port', '0', '--control', '0', '--fast-start', '--data', newFolder()];
+  const child = spawn(process.execPath, argv, { stdio: ['ignore', 'pipe', 'ignore'] });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  const client = await tcpClient(await portOf(child));
+  await client.handshake();
+  const create = { op: 'create', path: '/n', data: null, acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT_SEQUENTIAL' } as const;
+  for (let i = 0; i < 140; i++) await client.call({ op: 'multi', ops: Array.from({ length: 500 }, () => create) });
+  child.kill('SIGKILL');
+  await once(child, 'exit');
+  // Servers that are down replay their logs too, in the check for damaged files.
+  const stopped = join(newFolder(), 'stopped.yaml');
+  writeFileSync(stopped, 'name: stopped\nstart: none\n');
+  for (const scenario of [[], [stopped]]) {
+    const { status, stderr } = spawnSync(process.execPath, [`--max-old-space-size=${MEMORY_MB}`, ...argv, ...scenario], {
+      encoding: 'utf8',
+      timeout: 120_000,
+    });
+    expect([status, stderr]).toEqual([2, expect.stringContaining("doesn't fit into this process's 64 MB")]);
+  }
+});
 
-test(
-  'a library ensemble stops at the memory limit and says why, without killing its process',
-  longBecause("it fills a process's heap"),
-  async () => {
-    const program = `
+test('a library ensemble stops at the memory limit and says why, without killing its process', async () => {
+  const program = `
     import { startEnsemble } from './dist/cli/gateway.js';
     const ensemble = await startEnsemble({ log: (line) => console.error(line) });
     console.log(ensemble.connectString);
     for (let reason = null; reason === null; await new Promise((resolve) => setTimeout(resolve, 20)))
       await ensemble.untilServing().catch((error) => { reason = error; console.error('rejected: ' + error.name); });
     await ensemble.stop();`;
-    const { code, err } = await outgrow('--input-type=module', '--eval', program);
-    expect(err).toMatch(WARNING);
-    expect(err).toMatch(END);
-    expect(err).toMatch(/^rejected: InputError$/m);
-    expect(err).not.toMatch(/bug|FATAL/);
-    expect(code).toBe(0);
-  },
-);
+  const { code, err } = await outgrow('--input-type=module', '--eval', program);
+  expect(err).toMatch(WARNING);
+  expect(err).toMatch(END);
+  expect(err).toMatch(/^rejected: InputError$/m);
+  expect(err).not.toMatch(/bug|FATAL/);
+  expect(code).toBe(0);
+});
 
 test('an ensemble warns and then stops when it has too many znodes for an exact digest', () => {
   const ensemble = makeEnsemble(makeEnsembleSpec({}));

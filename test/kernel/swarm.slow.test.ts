@@ -18,7 +18,6 @@ import { forkWorld, type Mode, type World } from '../../src/kernel/world.ts';
 import { act, idOf, makeLab, play, type LabContext, type LabInput, type Threads } from '../support/kernel-world.ts';
 import { choices, nextChoice } from '../support/choices.ts';
 import { repeats, sampleOf } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
 
 const NODES = ['A', 'B', 'C', 'D'];
 
@@ -245,7 +244,7 @@ test("with Linux's TCP too, a connection delivers an in-order prefix, and forks 
   }
 });
 
-test('the same faults produce the same run, whether guarded, unguarded, or forked', longBecause('the guard is slow'), () => {
+test('the same faults produce the same run, whether guarded, unguarded, or forked', () => {
   for (const seed of sampleOf(SEEDS.slice(0, 4), 1)) {
     const one = narration(seed, 'fine', false);
     const two = narration(seed, 'fine', true);
@@ -257,20 +256,16 @@ test('the same faults produce the same run, whether guarded, unguarded, or forke
   }
 });
 
-test(
-  "querying the next choices after each event doesn't change the run",
-  longBecause('it hashes and forks the world after every event'),
-  () => {
-    const ask = (world: World): void => {
-      nextTime(world);
-      nextChoice(world);
-      choices(world);
-      stateKey(world);
-      forkWorld(world);
-    };
-    for (const mode of ['fine', 'coarse'] as const) {
-      for (const seed of sampleOf(SEEDS.slice(4, 8), 1))
-        expect(narration(seed, mode, false, ask).hash).toBe(narration(seed, mode, false).hash);
-    }
-  },
-);
+test("querying the next choices after each event doesn't change the run", () => {
+  const ask = (world: World): void => {
+    nextTime(world);
+    nextChoice(world);
+    choices(world);
+    stateKey(world);
+    forkWorld(world);
+  };
+  for (const mode of ['fine', 'coarse'] as const) {
+    for (const seed of sampleOf(SEEDS.slice(4, 8), 1))
+      expect(narration(seed, mode, false, ask).hash).toBe(narration(seed, mode, false).hash);
+  }
+});

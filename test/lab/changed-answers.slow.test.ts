@@ -3,29 +3,26 @@
 import { expect, test } from 'vitest';
 import { LOCK_LAB } from '../../src/lab/lock-lab.ts';
 import { passesWithRecipe } from '../../src/lab/lock/judge.ts';
-import { inFullRun } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
 import { sampleChanges } from './changed-answers/changes.ts';
 import { checkAnswer } from './changed-answers/check.ts';
 import { huntLong, randomLockScenario } from './changed-answers/long-hunt.ts';
 
 const changeOf = (lab: string, title: string) => sampleChanges(lab, '', Infinity).find((change) => change.title.includes(title))!;
 
-inFullRun(() => {
-  test.for(['vote', 'order', 'sync', 'lock'].flatMap((lab) => sampleChanges(lab, 'fixed sample', 10)))(
-    'a random change gets the points that a hunt would give it: $lab, line $title',
-    async (change) => {
-      expect((await checkAnswer(change, 100)).gap).toBeNull();
-    },
-  );
+test.for(['vote', 'order', 'sync', 'lock'].flatMap((lab) => sampleChanges(lab, 'fixed sample', 10)))(
+  'a random change gets the points that a hunt would give it: $lab, line $title',
+  { tags: ['full'] },
+  async (change) => {
+    expect((await checkAnswer(change, 100)).gap).toBeNull();
+  },
+);
 
-  // Lab 5's runs are slow, so only its scenarios give the grade. The last change removes the claims, which only save work.
-  test.for(
-    [...sampleChanges('repair', 'fixed sample', 2), changeOf('repair', 'continue; → ;')].map((change, i) => ({ ...change, works: i > 0 })),
-  )("lab 5's scenarios give a change the points that a hunt would: line $title", async (change) => {
-    const { points, gap } = await checkAnswer(change, 8, 0);
-    expect([points === 100, gap]).toEqual([change.works, null]);
-  });
+// Lab 5's runs are slow, so only its scenarios give the grade. The last change removes the claims, which only save work.
+test.for(
+  [...sampleChanges('repair', 'fixed sample', 2), changeOf('repair', 'continue; → ;')].map((change, i) => ({ ...change, works: i > 0 })),
+)("lab 5's scenarios give a change the points that a hunt would: line $title", { tags: ['full'] }, async (change) => {
+  const { points, gap } = await checkAnswer(change, 8, 0);
+  expect([points === 100, gap]).toEqual([change.works, null]);
 });
 
 test.for([
@@ -34,20 +31,14 @@ test.for([
   ['repair', "→ ignore('NONODE', 'BADVERSION')"],
   ['repair', "→ { set: '/balance', data: String(Number(text) + price) }"],
   ['repair', "role: 'accepting' })); → ;"],
-] as const)(
-  'a scripted situation exposes a change that random runs can miss: %s, %s',
-  longBecause('it grades a whole lab'),
-  async ([lab, title]) => {
-    const { graded, points } = await checkAnswer(changeOf(lab, title), 0, lab === 'repair' ? 0 : undefined);
-    expect([graded, points < 60]).toEqual(['unsafe', true]);
-  },
-);
+] as const)('a scripted situation exposes a change that random runs can miss: %s, %s', async ([lab, title]) => {
+  const { graded, points } = await checkAnswer(changeOf(lab, title), 0, lab === 'repair' ? 0 : undefined);
+  expect([graded, points < 60]).toEqual(['unsafe', true]);
+});
 
-inFullRun(() => {
-  test('the hunt finds an unsafe answer and a stuck one by itself', () => {
-    expect(huntLong('vote', changeOf('vote', '2 → (3)').source, 30)).toMatchObject({ harm: 'unsafe' });
-    expect(huntLong('lock', changeOf('lock', '→ (() => zk.delete(own))()').source, 20)).toMatchObject({ harm: 'stuck' });
-    expect(huntLong('repair', changeOf('repair', '→ (Number(text)) - (price)').source, 1)).not.toBeNull();
-    expect([0, 1, 2].filter((seed) => !passesWithRecipe(LOCK_LAB, randomLockScenario(seed)))).toEqual([]);
-  });
+test('the hunt finds an unsafe answer and a stuck one by itself', { tags: ['full'] }, () => {
+  expect(huntLong('vote', changeOf('vote', '2 → (3)').source, 30)).toMatchObject({ harm: 'unsafe' });
+  expect(huntLong('lock', changeOf('lock', '→ (() => zk.delete(own))()').source, 20)).toMatchObject({ harm: 'stuck' });
+  expect(huntLong('repair', changeOf('repair', '→ (Number(text)) - (price)').source, 1)).not.toBeNull();
+  expect([0, 1, 2].filter((seed) => !passesWithRecipe(LOCK_LAB, randomLockScenario(seed)))).toEqual([]);
 });

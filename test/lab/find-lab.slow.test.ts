@@ -14,8 +14,7 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { extractHuntBase } from '../../src/search/strategies/base-scenario.ts';
 import { gradeOf } from './solutions.ts';
 import { expectTexts } from '../support/messages.ts';
-import { inFullRun, sampleOf } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
+import { sampleOf } from '../support/sample.ts';
 
 const ids = LAB_BUGS.map(({ id }) => id);
 
@@ -31,36 +30,26 @@ function solutionFor(four: readonly string[], edits: readonly (readonly [found: 
   return `${answers.join('\n')}\nbugs:\n${sealed.join('')}`;
 }
 
-test.for(sampleOf([ids.slice(0, 4), ids.slice(4, 8), ids.slice(-4)], 1))(
-  'the reference solutions get full points: %s',
-  longBecause('a grade runs each answer with 60 seeds'),
-  async (four) => {
-    const { marks, points, of, words } = await gradeOf('find', solutionFor(four), 0);
-    expect(marks.flatMap(({ why }) => why)).toEqual([]);
-    expect([points, of]).toEqual([80, 80]);
-    expect(words.map(({ text }) => text.split(' ').length <= 100 && text.length > 100)).toEqual([true, true, true, true]);
-  },
-);
+test.for(sampleOf([ids.slice(0, 4), ids.slice(4, 8), ids.slice(-4)], 1))('the reference solutions get full points: %s', async (four) => {
+  const { marks, points, of, words } = await gradeOf('find', solutionFor(four), 0);
+  expect(marks.flatMap(({ why }) => why)).toEqual([]);
+  expect([points, of]).toEqual([80, 80]);
+  expect(words.map(({ text }) => text.split(' ').length <= 100 && text.length > 100)).toEqual([true, true, true, true]);
+});
 
-inFullRun(() => {
-  test(
-    'an answer loses points if it relies on luck, is too long, or has an invalid near miss',
-    longBecause('a grade runs each answer with 60 seeds'),
-    async () => {
-      const source = solutionFor(
-        ['never-forced', 'epoch-not-kept', 'half-is-enough', 'two-are-enough'],
-        [
-          ['power-loss: all', 'power-loss: s1'],
-          ['- kill: all', '- wait: 1ms\n  - kill: all'],
-          ['2: { partition: [[s2, s3, s4, alice]] }', '2: { partition: [[s1, s2]] }'],
-          ['2: { cut: ', '3: { wait: 1s }\n  2: { cut: '],
-        ],
-      );
-      const { marks } = await gradeOf('find', source, 0);
-      expect(marks.map(({ points }) => points)).toEqual([0, 0, 0, 8, 3, 8, 8, 4, 0, 8, 4, 0]);
-      await expectTexts('lab/find.txt', { 'wrong answers': marks.flatMap(({ why }) => why) });
-    },
+test('an answer loses points if it relies on luck, is too long, or has an invalid near miss', { tags: ['full'] }, async () => {
+  const source = solutionFor(
+    ['never-forced', 'epoch-not-kept', 'half-is-enough', 'two-are-enough'],
+    [
+      ['power-loss: all', 'power-loss: s1'],
+      ['- kill: all', '- wait: 1ms\n  - kill: all'],
+      ['2: { partition: [[s2, s3, s4, alice]] }', '2: { partition: [[s1, s2]] }'],
+      ['2: { cut: ', '3: { wait: 1s }\n  2: { cut: '],
+    ],
   );
+  const { marks } = await gradeOf('find', source, 0);
+  expect(marks.map(({ points }) => points)).toEqual([0, 0, 0, 8, 3, 8, 8, 4, 0, 8, 4, 0]);
+  await expectTexts('lab/find.txt', { 'wrong answers': marks.flatMap(({ why }) => why) });
 });
 
 test('a script gets no points if it also violates an invariant without the bug', async () => {

@@ -7,7 +7,6 @@ import { requireLab } from '../../src/cli/lab/lab-directory.ts';
 import { gradeInSandbox } from '../../src/lab/sandbox/grade-task.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
-import { longBecause } from '../support/long-test.ts';
 import { gradeOf, solutionOf } from './solutions.ts';
 
 const starterOf = (lab: string): string => requireLab(lab, 'test').files['starter.ts']!;
@@ -19,7 +18,7 @@ async function report(lab: string, source: string, ...flags: string[]): Promise<
   return out.replaceAll(/zablab run .*-(\d)\.yaml.*/g, 'zablab run $1.yaml');
 }
 
-test('the command shows one mistake, and the others only in detail', longBecause('it grades an answer twice'), async () => {
+test('the command shows one mistake, and the others only in detail', async () => {
   await expect(await report('sync', starterOf('sync'))).toMatchFileSnapshot('../golden/lab/first-mistake.txt');
   expect(await report('sync', starterOf('sync'), '--level', 'detail')).toMatch(/digest[^]*I-LOG: [^]*zablab run 4\.yaml/);
 });

@@ -10,7 +10,6 @@ import { describeRegrade, gradeKey, readSavedGrade } from '../../src/cli/lab/sav
 import { prepareStudentProgram } from '../../src/cli/workers/student-command.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
-import { longBecause } from '../support/long-test.ts';
 import { solutionOf } from './solutions.ts';
 
 function folderWith(files: Readonly<Record<string, string>>): string {
@@ -86,21 +85,17 @@ test('a --with command with an open quote is rejected', async () => {
   expect(ran).toMatchObject({ code: 2, out: '', err: expect.stringContaining("--with: the shell can't parse") });
 });
 
-test(
-  "the time limit ends a program's children and wrapper, and removes its temporary directory",
-  longBecause('it starts the command and its grading thread'),
-  async () => {
-    // Without the limit, the first response may take 30 s, which would be reported differently.
-    const [temporary, folder] = [newFolder(), folderWith({ 'bob/log.py': 'import subprocess\nsubprocess.run(["sleep", "600"])\n' })];
-    const wrapper = `sh -c 'echo $$ > ${join(folder, 'group')}; "$@"; true' sh`;
-    const argv = ['src/cli/zablab.mjs', 'lab', 'grade', folder, '--budget', '15s', '--with', wrapper];
-    const { stdout } = spawnSync(process.execPath, argv, { encoding: 'utf8', env: { ...process.env, TMPDIR: temporary } });
-    expect(stdout).toContain('grading took more than 15 s');
-    expect(readdirSync(temporary).filter((name) => name.startsWith('zablab-log'))).toEqual([]);
-    const processes = (): string => spawnSync('ps', ['-A', '-o', 'pgid=,stat='], { encoding: 'utf8' }).stdout;
-    await expect.poll(processes).not.toMatch(new RegExp(`^ *${read(folder, 'group').trim()} +[^Z ]`, 'm'));
-  },
-);
+test("the time limit ends a program's children and wrapper, and removes its temporary directory", async () => {
+  // Without the limit, the first response may take 30 s, which would be reported differently.
+  const [temporary, folder] = [newFolder(), folderWith({ 'bob/log.py': 'import subprocess\nsubprocess.run(["sleep", "600"])\n' })];
+  const wrapper = `sh -c 'echo $$ > ${join(folder, 'group')}; "$@"; true' sh`;
+  const argv = ['src/cli/zablab.mjs', 'lab', 'grade', folder, '--budget', '15s', '--with', wrapper];
+  const { stdout } = spawnSync(process.execPath, argv, { encoding: 'utf8', env: { ...process.env, TMPDIR: temporary } });
+  expect(stdout).toContain('grading took more than 15 s');
+  expect(readdirSync(temporary).filter((name) => name.startsWith('zablab-log'))).toEqual([]);
+  const processes = (): string => spawnSync('ps', ['-A', '-o', 'pgid=,stat='], { encoding: 'utf8' }).stdout;
+  await expect.poll(processes).not.toMatch(new RegExp(`^ *${read(folder, 'group').trim()} +[^Z ]`, 'm'));
+});
 
 test("a job's file names can't write outside its directory", () => {
   const outer = folderWith({ 'inner/keep': '' });
@@ -109,7 +104,7 @@ test("a job's file names can't write outside its directory", () => {
   expect(readdirSync(outer)).toEqual(['inner']);
 });
 
-test('lab folders and a grade folder from the last release still work', longBecause('it grades a kept class again'), async () => {
+test('lab folders and a grade folder from the last release still work', async () => {
   const saved = newFolder();
   cpSync('test/kept/lab/grades', saved, { recursive: true });
   const argv = ['lab', 'grade', 'test/kept/lab/class', '--seeds', '3', '--secret', 'winter', '--jobs', '1', '--out', saved, '--json'];
@@ -122,35 +117,18 @@ test('lab folders and a grade folder from the last release still work', longBeca
   expect(await zablab(['run', 'test/kept/lab/grades/ben-find-1.yaml'])).toMatchObject({ code: 0, err: '' });
 });
 
-test(
-  '`--out` says once that the grader changed, and whose points moved',
-  longBecause('it grades a kept class with the runs of its saved grades'),
-  async () => {
-    const saved = newFolder();
-    cpSync('test/kept/lab/grades-0.7.0', saved, { recursive: true });
-    const argv = [
-      'lab',
-      'grade',
-      'test/kept/lab/sync-class',
-      '--runs',
-      '40',
-      '--secret',
-      'winter',
-      '--jobs',
-      '1',
-      '--out',
-      saved,
-      '--quiet',
-    ];
-    expect((await zablab(argv)).out).toMatch(
-      /Regraded 2 saved submissions because the grader changed. These points moved:\n {2}eve, sync: 100 → 50 .*\n {2}fay, sync: 91 → 81 .*\n$/,
-    );
-    expect((await zablab(argv)).out).not.toContain('Regraded');
-    cpSync('test/kept/lab/grades-0.7.0', saved, { recursive: true });
-    const { regraded } = gradingReportJson.parse(JSON.parse((await zablab([...argv.with(4, '1'), '--json'])).out));
-    expect(regraded).toMatchObject([{ student: 'eve', before: 100, isSameInput: false }, { student: 'fay' }]);
-  },
-);
+test('`--out` says once that the grader changed, and whose points moved', async () => {
+  const saved = newFolder();
+  cpSync('test/kept/lab/grades-0.7.0', saved, { recursive: true });
+  const argv = ['lab', 'grade', 'test/kept/lab/sync-class', '--runs', '40', '--secret', 'winter', '--jobs', '1', '--out', saved, '--quiet'];
+  expect((await zablab(argv)).out).toMatch(
+    /Regraded 2 saved submissions because the grader changed. These points moved:\n {2}eve, sync: 100 → 50 .*\n {2}fay, sync: 91 → 81 .*\n$/,
+  );
+  expect((await zablab(argv)).out).not.toContain('Regraded');
+  cpSync('test/kept/lab/grades-0.7.0', saved, { recursive: true });
+  const { regraded } = gradingReportJson.parse(JSON.parse((await zablab([...argv.with(4, '1'), '--json'])).out));
+  expect(regraded).toMatchObject([{ student: 'eve', before: 100, isSameInput: false }, { student: 'fay' }]);
+});
 
 test('a saved grade that records its version opens, and only another version says that it regrades', async () => {
   const file = 'test/kept/lab/grades-0.8.0/fay-sync.json';

@@ -15,7 +15,6 @@ import type { Vote } from '../../src/zookeeper/zab/vote.ts';
 import { inProcess } from './log/in-process.ts';
 import { solutionOf } from './solutions.ts';
 import type { SyncQuestion } from './sync/reference.ts';
-import { longBecause } from '../support/long-test.ts';
 
 /** A quotation, and whether it's about every call or says that some call is like that. */
 type Claim<Args extends unknown[]> = readonly [quote: string, calls: 'every' | 'some', holds: (...args: Args) => boolean];
@@ -66,7 +65,7 @@ function recordLab(id: string, seeds: number): <Args extends unknown[]>(name: st
   };
 }
 
-test('lab 1 describes its votes and groups', longBecause('it grades an answer'), () => {
+test('lab 1 describes its votes and groups', () => {
   const check = recordLab('vote', 40);
   check<Vote[]>('voteBeats', [
     ['interface Vote', 'every', (vote) => Object.keys(vote).join() === 'leader,zxid,electionEpoch,peerEpoch'],

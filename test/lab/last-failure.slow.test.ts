@@ -12,7 +12,6 @@ import { findLastFailure, type LastFailure } from '../../src/lab/last-failure.ts
 import { gradeInSandbox } from '../../src/lab/sandbox/grade-task.ts';
 import { zablab, type Ran } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
-import { longBecause } from '../support/long-test.ts';
 import { solutionOf } from './solutions.ts';
 
 const KEPT_RUN = 'runs/ann-quorum-1.yaml';
@@ -93,7 +92,7 @@ test("a syntax error keeps the last failure, and an instructor's grade ignores i
   expect(readFileSync(KEPT_RUN, 'utf8')).not.toContain('studentFile');
 });
 
-test("lab 7's last failure is retried by its seed, but only with its step", longBecause('it grades a Python program twice'), async () => {
+test("lab 7's last failure is retried by its seed, but only with its step", async () => {
   const starter = requireLab('log', 'test').files['starter.py']!;
   enterPractice();
   writeFileSync('log.py', starter);

@@ -17,8 +17,7 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
-import { longBecause } from '../support/long-test.ts';
-import { everyNth, inFullRun, repeats, sampleWhere } from '../support/sample.ts';
+import { everyNth, repeats, sampleWhere } from '../support/sample.ts';
 import { CORRECT, STUCK, UNSAFE, WASTEFUL } from './lock/variants.ts';
 import { gradeOf, solutionOf } from './solutions.ts';
 
@@ -62,14 +61,12 @@ const WASTEFUL_LOCKS = sampleWhere(Object.entries(WASTEFUL), ([name]) =>
   /watches the holder|although it has a watch|through its watch/.test(name),
 );
 
-inFullRun(() => {
-  test.for(WASTEFUL_LOCKS)('a wasteful lock loses 10 points: %s', async ([, [source, says]]) => {
-    const { marks, points } = await gradeOf('lock', source, repeats(50, 1));
-    expect([points, marks.filter(({ why }) => why.length > 0)]).toMatchObject([
-      90,
-      [{ why: [expect.stringMatching(says)], scenario: expect.any(String) }],
-    ]);
-  });
+test.for(WASTEFUL_LOCKS)('a wasteful lock loses 10 points: %s', { tags: ['full'] }, async ([, [source, says]]) => {
+  const { marks, points } = await gradeOf('lock', source, repeats(50, 1));
+  expect([points, marks.filter(({ why }) => why.length > 0)]).toMatchObject([
+    90,
+    [{ why: [expect.stringMatching(says)], scenario: expect.any(String) }],
+  ]);
 });
 
 test('the worst failure decides the points, and its saved run shows it', async () => {
@@ -87,21 +84,15 @@ test('the worst failure decides the points, and its saved run shows it', async (
   expect(runToEnd(openRun(parseScenario(marks[5]!.scenario!, 'run.yaml'))).violation?.violation?.event).toBe(marks[5]!.event);
 });
 
-inFullRun(() => {
-  test(
-    'a full practice meets every situation, however many requests the lock makes',
-    longBecause('it runs a correct lock in every situation'),
-    async () => {
-      const source = CORRECT['syncs before every call, backs off, and retries its write']!;
-      const runs = FIXED_SCENARIOS.length + sweepRequests(submit(source)).length;
-      const task = { lab: 'lock', source, file: 'lock.ts', scenarios: [], seed: 0, seeds: PRACTICE_RUNS, isPractice: true };
-      expect(runs).toBeGreaterThan(PRACTICE_RUNS);
-      expect((await gradeInSandbox(task)).hidden).toMatchObject({ runs, held: runs });
-    },
-  );
+test('a full practice meets every situation, however many requests the lock makes', { tags: ['full'] }, async () => {
+  const source = CORRECT['syncs before every call, backs off, and retries its write']!;
+  const runs = FIXED_SCENARIOS.length + sweepRequests(submit(source)).length;
+  const task = { lab: 'lock', source, file: 'lock.ts', scenarios: [], seed: 0, seeds: PRACTICE_RUNS, isPractice: true };
+  expect(runs).toBeGreaterThan(PRACTICE_RUNS);
+  expect((await gradeInSandbox(task)).hidden).toMatchObject({ runs, held: runs });
 });
 
-test('a lock that lets nobody in earns nothing for being safe', longBecause('every one of its runs lasts until its deadline'), async () => {
+test('a lock that lets nobody in earns nothing for being safe', async () => {
   const { marks, points } = await gradeOf('lock', solutionOf('lock', [['if (before === undefined) return own;', '']]), 1);
   expect([points, marks[5]?.why[0]]).toEqual([0, expect.stringContaining('`acquire` is stuck')]);
 });

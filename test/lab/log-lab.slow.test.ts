@@ -8,8 +8,7 @@ import { gradeLogSteps, LOG_LAB } from '../../src/lab/replicated-log/log-lab.ts'
 import { generateRunPlan } from '../../src/lab/replicated-log/plan.ts';
 import { executePlan } from '../../src/lab/replicated-log/run.ts';
 import type { Grade } from '../../src/lab/grade.ts';
-import { inFullRun, repeats, sampleOf } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
+import { repeats, sampleOf } from '../support/sample.ts';
 import { edited, type Edits } from './log/edits.ts';
 import { inProcess } from './log/in-process.ts';
 
@@ -32,15 +31,9 @@ async function graded(file: string, source: string, steps = STEPS): Promise<Grad
 
 const whyOf = ({ marks }: Pick<Grade, 'marks'>): string => marks.flatMap(({ why, story = '' }) => [...why, story]).join('\n');
 
-inFullRun(() => {
-  test(
-    'Raft gets full points in Python and TypeScript when run as processes',
-    longBecause('every simulated server is a process'),
-    async () => {
-      expect(await graded('log.py', PYTHON)).toMatchObject({ points: FULL_POINTS, of: FULL_POINTS });
-      expect(await graded('log.ts', TYPESCRIPT)).toMatchObject({ points: FULL_POINTS, of: FULL_POINTS });
-    },
-  );
+test('Raft gets full points in Python and TypeScript when run as processes', { tags: ['full'] }, async () => {
+  expect(await graded('log.py', PYTHON)).toMatchObject({ points: FULL_POINTS, of: FULL_POINTS });
+  expect(await graded('log.ts', TYPESCRIPT)).toMatchObject({ points: FULL_POINTS, of: FULL_POINTS });
 });
 
 test('each starter runs and gets no points', async () => {

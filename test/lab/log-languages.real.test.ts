@@ -7,7 +7,6 @@ import { gradeLogLab } from '../../src/cli/workers/log-grader.ts';
 import type { Grade } from '../../src/lab/grade.ts';
 import { suite, type Tool } from '../support/suites.ts';
 import { edited, type Edits } from './log/edits.ts';
-import { longBecause } from '../support/long-test.ts';
 
 const starter = (ending: string): string => readFileSync(`docs/labs/07-a-log-of-your-own/starter${ending}`, 'utf8');
 
@@ -47,13 +46,13 @@ const JAVA: Edits = [
 ];
 
 suite('labs in Java', findTool('install a JDK', 'javac', '-version'), () => {
-  test('a Java solution passes the first two steps, and a compile error is reported', longBecause('it compiles Java'), async () => {
+  test('a Java solution passes the first two steps, and a compile error is reported', async () => {
     expect(pointsOf(await graded('log.java', edited(starter('.java'), JAVA)))).toEqual(FIRST_TWO);
     const { marks } = await graded('log.java', 'class Log {\n  int x = "";\n}');
     expect(marks[0]?.why[0]).toMatch(/Log\.java:2: error: /);
   });
 
-  test('a Java solution may have several files and a spare copy', longBecause('it compiles Java'), async () => {
+  test('a Java solution may have several files and a spare copy', async () => {
     const source = `${edited(starter('.java'), JAVA)}\nclass User { Helper helper; }\n`;
     const helpers = { 'Helper.java': 'class Helper {}', 'Old.java': source };
     const task = { lab: 'log', file: 'log.java', source, helpers, scenarios: [], seed: SEED, seeds: 1, steps: [1] };
@@ -106,19 +105,15 @@ suite(
   'labs in bubblewrap',
   findTool("install Debian's package bubblewrap", 'bwrap', '--ro-bind', '/', '/', '--unshare-all', 'true'),
   () => {
-    test(
-      "the manual's bubblewrap command runs a program but hides the host's private directories",
-      longBecause('it starts each server in a sandbox of its own'),
-      async () => {
-        const looks = edited(starter('.py'), [
-          ['        self.me = me\n', '        self.me = me\n        import os\n        log(os.listdir("/"))\n'],
-        ]);
-        const grade = await graded('log.py', looks, AROUND);
-        expect(pointsOf(grade)).toEqual(NONE);
-        const said = grade.marks.map(({ story = '' }) => story).join('\n');
-        expect(said).toMatch(/prints `\[[^`]*'usr'/);
-        expect(said).not.toMatch(/'(home|root|var|work)'/);
-      },
-    );
+    test("the manual's bubblewrap command runs a program but hides the host's private directories", async () => {
+      const looks = edited(starter('.py'), [
+        ['        self.me = me\n', '        self.me = me\n        import os\n        log(os.listdir("/"))\n'],
+      ]);
+      const grade = await graded('log.py', looks, AROUND);
+      expect(pointsOf(grade)).toEqual(NONE);
+      const said = grade.marks.map(({ story = '' }) => story).join('\n');
+      expect(said).toMatch(/prints `\[[^`]*'usr'/);
+      expect(said).not.toMatch(/'(home|root|var|work)'/);
+    });
   },
 );

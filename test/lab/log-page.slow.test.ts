@@ -7,8 +7,7 @@ import { executePlan } from '../../src/lab/replicated-log/run.ts';
 import { gradeInSandbox } from '../../src/lab/sandbox/grade-task.ts';
 import { openLogPrograms } from '../../src/lab/sandbox/log-programs.ts';
 import { loadSandbox } from '../../src/lab/sandbox/sandbox.ts';
-import { inFullRun, repeats, sampleOf } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
+import { repeats, sampleOf } from '../support/sample.ts';
 import { inProcess } from './log/in-process.ts';
 
 const REFERENCE = readFileSync('test/lab/log/reference.ts', 'utf8');
@@ -29,31 +28,25 @@ const STEPS = [1, 2, 3, 4, 5, 6, 7];
 const graded = (source: string, lastStep = 1, seed = 13) =>
   gradeInSandbox({ lab: 'log', file: 'log.ts', source, scenarios: [], seed, seeds: 1, steps: sampleOf(STEPS, lastStep) });
 
-test(
-  'the sandbox grades correct, incorrect, and invalid programs',
-  longBecause('an infinite loop runs until the sandbox ends it'),
-  async () => {
-    const points = repeats(100, 15);
-    expect(await graded(REFERENCE, 2)).toMatchObject({ points, of: points });
-    const [starter] = (await graded(STARTER)).marks;
-    expect(starter?.story).toMatch(/s1 receives .* from c\d[^]* rejects/);
-    expect(starter?.storySteps?.at(-1)).toMatchObject({ role: 'failure', isFolded: false, place: { file: 'log.ts' } });
-    const endless = STARTER.replace('refuse(request);', 'for (;;);');
-    expect((await graded(endless)).marks[0]?.why.join(' ')).toContain('infinite loop');
-    expect((await graded('const')).marks).toMatchObject([{ title: 'the file loads', points: 0 }]);
-    expect((await graded('let x = 1;')).marks[0]?.why[0]).toContain('the loop');
-  },
-);
+test('the sandbox grades correct, incorrect, and invalid programs', async () => {
+  const points = repeats(100, 15);
+  expect(await graded(REFERENCE, 2)).toMatchObject({ points, of: points });
+  const [starter] = (await graded(STARTER)).marks;
+  expect(starter?.story).toMatch(/s1 receives .* from c\d[^]* rejects/);
+  expect(starter?.storySteps?.at(-1)).toMatchObject({ role: 'failure', isFolded: false, place: { file: 'log.ts' } });
+  const endless = STARTER.replace('refuse(request);', 'for (;;);');
+  expect((await graded(endless)).marks[0]?.why.join(' ')).toContain('infinite loop');
+  expect((await graded('const')).marks).toMatchObject([{ title: 'the file loads', points: 0 }]);
+  expect((await graded('let x = 1;')).marks[0]?.why[0]).toContain('the loop');
+});
 
-inFullRun(() => {
-  test('the sandbox minimizes and draws a failure with several servers', async () => {
-    const forgets = REFERENCE.replace('    persist({ vote: [term, who] });\n', '');
-    expect(forgets).not.toBe(REFERENCE);
-    const { marks } = await graded(forgets, 3, 2);
-    const shown = marks.find(({ diagram }) => diagram !== undefined);
-    expect(shown?.why.join(' ')).toContain('election safety');
-    expect(shown?.diagram).toMatch(/^<svg [\s\S]*class="arrow"[\s\S]*election safety violated[\s\S]*<\/svg>\n$/);
-  });
+test('the sandbox minimizes and draws a failure with several servers', { tags: ['full'] }, async () => {
+  const forgets = REFERENCE.replace('    persist({ vote: [term, who] });\n', '');
+  expect(forgets).not.toBe(REFERENCE);
+  const { marks } = await graded(forgets, 3, 2);
+  const shown = marks.find(({ diagram }) => diagram !== undefined);
+  expect(shown?.why.join(' ')).toContain('election safety');
+  expect(shown?.diagram).toMatch(/^<svg [\s\S]*class="arrow"[\s\S]*election safety violated[\s\S]*<\/svg>\n$/);
 });
 
 test.for([

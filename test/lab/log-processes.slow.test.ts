@@ -11,7 +11,6 @@ import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
 import { skipPacking } from './skip-packing.ts';
 import { solutionOf } from './solutions.ts';
-import { inFullRun } from '../support/sample.ts';
 
 /** Hides every tool, including mkfifo. Returns the only directory on the PATH. */
 function emptyPath(): string {
@@ -41,23 +40,21 @@ test.for([
   expect(sources).toEqual([[file, source]]);
 });
 
-inFullRun(() => {
-  test('without named pipes, a run has the same events', async () => {
-    const task = {
-      lab: 'log',
-      file: 'log.ts',
-      source: solutionOf('log'),
-      scenarios: [],
-      seed: 1,
-      seeds: 1,
-      steps: [4],
-      rerun: { seed: 3 },
-    };
-    const usual = await gradeLogLab(task, () => {});
-    emptyPath();
-    expect(usual).toMatchObject({ grade: { points: 15, marks: [{ trace: expect.any(String) }] } });
-    expect(await gradeLogLab(task, () => {})).toEqual(usual);
-  });
+test('without named pipes, a run has the same events', { tags: ['full'] }, async () => {
+  const task = {
+    lab: 'log',
+    file: 'log.ts',
+    source: solutionOf('log'),
+    scenarios: [],
+    seed: 1,
+    seeds: 1,
+    steps: [4],
+    rerun: { seed: 3 },
+  };
+  const usual = await gradeLogLab(task, () => {});
+  emptyPath();
+  expect(usual).toMatchObject({ grade: { points: 15, marks: [{ trace: expect.any(String) }] } });
+  expect(await gradeLogLab(task, () => {})).toEqual(usual);
 });
 
 test.for([

@@ -4,16 +4,15 @@ import { expect, test } from 'vitest';
 import { findScriptedHarm } from '../../src/lab/hidden-runs.ts';
 import { STEP_ORDER_LAB } from '../../src/lab/order-lab.ts';
 import type { NewLeaderStep } from '../../src/zookeeper/zab/plan-steps.ts';
-import { inFullRun, repeats, sampleOf } from '../support/sample.ts';
+import { repeats, sampleOf } from '../support/sample.ts';
 import { gradeOf, solutionOf } from './solutions.ts';
-import { longBecause } from '../support/long-test.ts';
 
 const RUNS = repeats(24, 6);
 const RIGHT = ['snapshot', 'append-synced', 'fsync', 'write-current-epoch', 'ack'] as const;
 const planText = (steps: readonly string[]): string => `[${steps.map((step) => `'${step}'`).join(', ')}]`;
 const withPlan = (steps: readonly string[]): string => solutionOf('order', [[planText(RIGHT), planText(steps)]]);
 
-test('the reference solution gets full points', longBecause('it grades a whole lab'), async () => {
+test('the reference solution gets full points', async () => {
   expect(await gradeOf('order', solutionOf('order'), RUNS)).toMatchObject({ points: 100, hidden: { held: RUNS } });
 });
 
@@ -22,22 +21,20 @@ test('a plan that appends the missed writes before the snapshot passes the hidde
   expect(hidden).toMatchObject({ held: RUNS });
 });
 
-inFullRun(() => {
-  test('two steps may be swapped exactly when no run of the swapped plan loses a write', () => {
-    const losesWith = (steps: readonly NewLeaderStep[]): boolean =>
-      STEP_ORDER_LAB.grounds
-        .slice(0, 4)
-        .some((ground) =>
-          [...Array(24).keys()].some(
-            (seed) =>
-              typeof ground === 'function' &&
-              findScriptedHarm(ground(seed), { wrapDecisions: (table) => ({ ...table, zab: { ...table.zab, newLeaderPlan: steps } }) }) !==
-                null,
-          ),
-        );
-    const swapped = RIGHT.slice(1).map((second, i) => losesWith(RIGHT.with(i, second).with(i + 1, RIGHT[i] ?? second)));
-    expect(swapped).toEqual([false, true, true, true]);
-  });
+test('two steps may be swapped exactly when no run of the swapped plan loses a write', { tags: ['full'] }, () => {
+  const losesWith = (steps: readonly NewLeaderStep[]): boolean =>
+    STEP_ORDER_LAB.grounds
+      .slice(0, 4)
+      .some((ground) =>
+        [...Array(24).keys()].some(
+          (seed) =>
+            typeof ground === 'function' &&
+            findScriptedHarm(ground(seed), { wrapDecisions: (table) => ({ ...table, zab: { ...table.zab, newLeaderPlan: steps } }) }) !==
+              null,
+        ),
+      );
+  const swapped = RIGHT.slice(1).map((second, i) => losesWith(RIGHT.with(i, second).with(i + 1, RIGHT[i] ?? second)));
+  expect(swapped).toEqual([false, true, true, true]);
 });
 
 const ordersOf = (steps: readonly NewLeaderStep[]): NewLeaderStep[][] =>

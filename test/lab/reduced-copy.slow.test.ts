@@ -10,7 +10,6 @@ import { VERSION } from '../../src/base/version.ts';
 import { FOLLOWED_FILE } from '../../src/scenario/followed-file.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
-import { longBecause } from '../support/long-test.ts';
 import { unpackPackage } from '../support/package.ts';
 import { skipPacking } from './skip-packing.ts';
 
@@ -36,7 +35,7 @@ beforeAll(() => {
   execFileSync('tar', ['-xzf', join(lab, TARBALL), '-C', copy, '--strip-components=1']);
 });
 
-test("a lab's directory is under 10 MB", longBecause('the first test also waits for the package and its copy to be packed'), () => {
+test("a lab's directory is under 10 MB", () => {
   expect(handedOutBytes).toBeLessThan(10_000_000);
 });
 
@@ -51,7 +50,7 @@ test('the copy lacks only pictures, CommonJS, and the offline site, and the publ
   expect(node(project, LAUNCHER, 'page', '--out', 'site')).toMatchObject({ status: 0, stderr: '' });
 });
 
-test('the copy grades the lab, and can be imported', longBecause('it grades with the real package'), () => {
+test('the copy grades the lab, and can be imported', () => {
   expect(node(lab, LAUNCHER, 'lab', 'grade', '.', '--runs', '1', '--jobs', '1').stdout).toContain('Fix this first');
   expect(node(lab, '--input-type=module', '-e', "import { simulate } from 'zablab'")).toMatchObject({ status: 0 });
 });
@@ -88,7 +87,7 @@ test('an export says that it needs a web server, both when it is made and when i
   expect(root.textContent).toContain('has no offline site');
 });
 
-test('the copy starts the next lab', longBecause('it packs the real package'), () => {
+test('the copy starts the next lab', () => {
   expect(node(lab, LAUNCHER, 'lab', 'start', 'order', '../order')).toMatchObject({ status: 0 });
   expect(readFileSync(join(project, 'order', TARBALL)).equals(readFileSync(join(lab, TARBALL)))).toBe(true);
 });

@@ -11,7 +11,6 @@ import type { CodeLab } from '../../src/lab/lab.ts';
 import { openSubmission } from '../../src/lab/submission.ts';
 import { loadSandbox } from '../../src/lab/sandbox/sandbox.ts';
 import { sampleOf } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
 import { solutionOf } from './solutions.ts';
 
 const { open } = await loadSandbox();
@@ -33,7 +32,6 @@ const MISTAKES = {
 
 test.for(sampleOf([STEP_ORDER_LAB, VOTE_LAB, SYNC_LAB], 1))(
   'lab $number: cached runs give the same verdicts as grading from scratch',
-  longBecause('it grades two answers with and without the cache'),
   (lab) => {
     const right = solutionOf(lab.id);
     const wrong = solutionOf(lab.id, [MISTAKES[lab.id as keyof typeof MISTAKES]]);

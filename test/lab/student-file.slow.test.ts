@@ -9,7 +9,6 @@ import { embedStudentCode } from '../../src/lab/embed-code.ts';
 import { readProgramFiles } from '../../src/scenario/programs/embed.ts';
 import { memoryTerminal, zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
-import { longBecause } from '../support/long-test.ts';
 import { skipPacking } from './skip-packing.ts';
 import { solutionOf } from './solutions.ts';
 
@@ -99,7 +98,7 @@ test("saving the student's file counts as a change of a followed scenario", () =
   expect(modificationFingerprint([scenario])).not.toBe(before);
 });
 
-test("an explanation names the student's function, and no bug", longBecause('finding the deciding event takes many replays'), async () => {
+test("an explanation names the student's function, and no bug", async () => {
   const text = `studentFile: ../order.ts\n${readFileSync('docs/labs/02-in-which-order/public-1-new-epoch-old-log.yaml', 'utf8')}`;
   const { scenario } = makeLabFolder(text, readFileSync('docs/labs/02-in-which-order/starter.ts'), 'order.ts');
 

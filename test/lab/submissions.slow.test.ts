@@ -10,7 +10,6 @@ import { builtInLabs, requireLab } from '../../src/cli/lab/lab-directory.ts';
 import { collectSubmissions } from '../../src/cli/lab/submissions.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
-import { longBecause } from '../support/long-test.ts';
 import { STARTER } from './repair/fixes.ts';
 import { solutionOf } from './solutions.ts';
 
@@ -140,28 +139,24 @@ test("a program's helper isn't a student, but a program beside a stray starter i
   expect(collect(put(newFolder(), { 'log.py': main, 'ann_log.py': main }), 'log').submitted[1]?.student).toBe('ann');
 });
 
-test(
-  "Moodle's download is graded as it is, with one row per participant and commands that can be pasted",
-  longBecause('it grades a class'),
-  async () => {
-    const download = zip({
-      "Zoë O'B_12_assignsubmission_file/lab.zip": zip({ 'vote.ts': 'export const voteBeats = () => false, containsQuorum = () => false;' }),
-      "Zoë O'B_12_assignsubmission_onlinetext/onlinetext.html": '',
-      'Ben_13_assignsubmission_file/voting.ts': '',
-    });
-    const at = put(newFolder(), { 'all.zip': download });
-    const files = ['--csv', join(at, 'g.csv'), '--moodle', join(at, 'm.csv'), '--out', at];
-    const { code, out } = await zablab(['lab', 'grade', join(at, 'all.zip'), '--lab', 'vote', '--runs', '1', '--jobs', '1', ...files]);
-    const firstCells = (file: string) => readFileSync(join(at, file), 'utf8').match(/^[^,\n]+/gm);
-    expect([code, firstCells('g.csv'), firstCells('m.csv')]).toEqual([
-      1,
-      ['student', "Zoë O'B", 'Ben'],
-      ['Identifier', 'Participant 12', 'Participant 13'],
-    ]);
-    const [, quoted] = /zablab run (.*)/.exec(out) ?? [];
-    expect(execFileSync('sh', ['-c', `cat ${quoted}`], { encoding: 'utf8' })).toContain('voteBeats');
-  },
-);
+test("Moodle's download is graded as it is, with one row per participant and commands that can be pasted", async () => {
+  const download = zip({
+    "Zoë O'B_12_assignsubmission_file/lab.zip": zip({ 'vote.ts': 'export const voteBeats = () => false, containsQuorum = () => false;' }),
+    "Zoë O'B_12_assignsubmission_onlinetext/onlinetext.html": '',
+    'Ben_13_assignsubmission_file/voting.ts': '',
+  });
+  const at = put(newFolder(), { 'all.zip': download });
+  const files = ['--csv', join(at, 'g.csv'), '--moodle', join(at, 'm.csv'), '--out', at];
+  const { code, out } = await zablab(['lab', 'grade', join(at, 'all.zip'), '--lab', 'vote', '--runs', '1', '--jobs', '1', ...files]);
+  const firstCells = (file: string) => readFileSync(join(at, file), 'utf8').match(/^[^,\n]+/gm);
+  expect([code, firstCells('g.csv'), firstCells('m.csv')]).toEqual([
+    1,
+    ['student', "Zoë O'B", 'Ben'],
+    ['Identifier', 'Participant 12', 'Participant 13'],
+  ]);
+  const [, quoted] = /zablab run (.*)/.exec(out) ?? [];
+  expect(execFileSync('sh', ['-c', `cat ${quoted}`], { encoding: 'utf8' })).toContain('voteBeats');
+});
 
 test.for(['README.md', 'roster.csv', 'syllabus.pdf', 'grade.sh', 'Makefile'])('%s beside the students is skipped by name', (name) => {
   const folder = put(newFolder(), { 'ann/vote.ts': '', [name]: '' });

@@ -3,10 +3,9 @@
 import { expect, test } from 'vitest';
 import { SYNC_LAB } from '../../src/lab/sync-lab.ts';
 import { repeats } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
 import { gradeOf, seedOfRun, solutionOf, type Edited } from './solutions.ts';
 
-test('the reference solution gets full points', longBecause('it grades a whole round of practice runs'), async () => {
+test('the reference solution gets full points', async () => {
   expect(await gradeOf('sync', solutionOf('sync'), 40)).toMatchObject({ points: 100, hidden: { held: 40 } });
 });
 
@@ -84,17 +83,13 @@ test.for([
   ['an empty committedLog', unless('committedLog.length === 0', NEWER), 'committedLog is empty'],
   ['an epoch that the leader lacks', unless('epochOf(peerLastZxid) === 2 && epochOf(committedLog.at(-1)?.zxid) === 3', NEWER), 'skips'],
   ['a long DIFF', solutionOf('sync', [['zxid > peerLastZxid)', 'zxid > peerLastZxid).slice(0, 200)']]), '300 writes'],
-] as const)(
-  'practice finds a mistake that is unsafe only with %s, and leaves it partial credit',
-  longBecause('it grades a whole round of practice runs'),
-  async ([, source, run]) => {
-    const { marks } = await gradeOf('sync', source, 40, 987_654);
-    expect(marks[4]).toMatchObject({
-      points: expect.toBeOneOf([8, 9]),
-      why: expect.arrayContaining([expect.stringMatching(`is unsafe in .*${run}`)]),
-    });
-  },
-);
+] as const)('practice finds a mistake that is unsafe only with %s, and leaves it partial credit', async ([, source, run]) => {
+  const { marks } = await gradeOf('sync', source, 40, 987_654);
+  expect(marks[4]).toMatchObject({
+    points: expect.toBeOneOf([8, 9]),
+    why: expect.arrayContaining([expect.stringMatching(`is unsafe in .*${run}`)]),
+  });
+});
 
 test('an answer that is stuck in one situation scores below the most wasteful one, and above any unsafe one', async () => {
   const { points, marks } = await gradeOf('sync', unless('peerLastZxid === 0 && committedLog.length === 4', 'throw new Error()'), 40);

@@ -3,8 +3,7 @@
 import { expect, test } from 'vitest';
 import { withoutRepeatedErrors } from '../../src/lab/grade.ts';
 import { VOTE_LAB } from '../../src/lab/vote-lab.ts';
-import { inFullRun, repeats } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
+import { repeats } from '../support/sample.ts';
 import { gradeOf, seedOfRun, solutionOf, type Edited } from './solutions.ts';
 
 const RUNS = repeats(20, 4);
@@ -74,17 +73,11 @@ test.for<[string, string, Edited, RegExp]>([
   expect(marks.flatMap(({ why }) => why).join('\n')).toMatch(says);
 });
 
-inFullRun(() => {
-  test(
-    'unsafe costs more than stuck, which costs more than a flaw that no run shows',
-    longBecause('it grades three answers in every situation'),
-    async () => {
-      const pointsOf = async (edits: Edited): Promise<number> => (await gradeOf('vote', solutionOf('vote', edits), 19, 40_000)).points;
-      expect(await pointsOf([['voters.filter((v) => sids.includes(v))', 'sids.filter((sid) => voters.includes(sid))']])).toBe(90);
-      expect(await pointsOf([[ZXID, ZXID.replaceAll('.zxid', '.zxid % 2 ** 32')]])).toBe(68);
-      expect(await pointsOf([['> voters.length / 2', '>= voters.length / 2']])).toBe(42);
-    },
-  );
+test('unsafe costs more than stuck, which costs more than a flaw that no run shows', { tags: ['full'] }, async () => {
+  const pointsOf = async (edits: Edited): Promise<number> => (await gradeOf('vote', solutionOf('vote', edits), 19, 40_000)).points;
+  expect(await pointsOf([['voters.filter((v) => sids.includes(v))', 'sids.filter((sid) => voters.includes(sid))']])).toBe(90);
+  expect(await pointsOf([[ZXID, ZXID.replaceAll('.zxid', '.zxid % 2 ** 32')]])).toBe(68);
+  expect(await pointsOf([['> voters.length / 2', '>= voters.length / 2']])).toBe(42);
 });
 
 test.for([

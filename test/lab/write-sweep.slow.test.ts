@@ -9,8 +9,6 @@ import { taskForLab } from '../../src/lab/directory/load.ts';
 import type { PublicScenario } from '../../src/lab/grade.ts';
 import { isApplicationLab } from '../../src/lab/lab.ts';
 import { gradeInSandbox, loadInterpreters } from '../../src/lab/sandbox/grade-task.ts';
-import { longBecause } from '../support/long-test.ts';
-import { inFullRun } from '../support/sample.ts';
 import { CORRECT, UNSAFE } from './repair/designs.ts';
 
 const LAB = requireLab('5', 'test');
@@ -84,12 +82,6 @@ test.for(Object.entries(UNSAFE))('lab 5 fails a queue that %s', ([, { source, ru
   expect(failures).toContainEqual(expect.stringContaining('shop failed an assertion'));
 });
 
-inFullRun(() => {
-  test.for(Object.entries(CORRECT))(
-    'lab 5 gives full points to a queue that %s',
-    longBecause('it grades a whole lab'),
-    async ([, source]) => {
-      expect(await gradeInSandbox({ ...taskForLab(LAB), source, file: 'repair.ts', seed: 1, seeds: 4 })).toMatchObject({ points: 100 });
-    },
-  );
+test.for(Object.entries(CORRECT))('lab 5 gives full points to a queue that %s', { tags: ['full'] }, async ([, source]) => {
+  expect(await gradeInSandbox({ ...taskForLab(LAB), source, file: 'repair.ts', seed: 1, seeds: 4 })).toMatchObject({ points: 100 });
 });

@@ -10,7 +10,6 @@ import { generateFailure } from '../explain/generated-failures.ts';
 import { zablab } from '../support/command-line.ts';
 import { savedAs } from '../support/folder.ts';
 import { repeats } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
 
 const rejection = (work: Promise<unknown>): Promise<Error> =>
   work.then(
@@ -25,7 +24,7 @@ function loseQuorum(sim: Pick<Simulation, 'fault' | 'until'>): Promise<void> {
   return sim.until('new leader', 5000);
 }
 
-test("runExperiment's explanation is the command's", longBecause('it explains each failure twice, with replays'), async () => {
+test("runExperiment's explanation is the command's", async () => {
   let explained = 0;
   for (let seed = 1; seed <= repeats(40, 2); seed++) {
     const file = savedAs('a.yaml', generateFailure(seed));
@@ -111,19 +110,15 @@ test('a timeout explains itself after takeOver', async () => {
   expect(explanationOf(error)).toMatch(/Why\? .*quorum/);
 });
 
-test(
-  "an object's explanation names the release's bug, and its lines by their paths",
-  longBecause("it reruns the scenario without the release's bugs"),
-  async () => {
-    const { mutations: _, expect: __, ...scenario } = readPlainOrNull(await loadScenario('scenarios/bugs/zookeeper-4643.yaml')) as Scenario;
-    const violated = await runExperiment({ ...scenario, preset: '3.8.0' });
-    expect(violated.explanation).toMatch(/comes from a known bug of 3.8.0:\s+ZOOKEEPER-4643[^]*\(script\[\d+\]/);
+test("an object's explanation names the release's bug, and its lines by their paths", async () => {
+  const { mutations: _, expect: __, ...scenario } = readPlainOrNull(await loadScenario('scenarios/bugs/zookeeper-4643.yaml')) as Scenario;
+  const violated = await runExperiment({ ...scenario, preset: '3.8.0' });
+  expect(violated.explanation).toMatch(/comes from a known bug of 3.8.0:\s+ZOOKEEPER-4643[^]*\(script\[\d+\]/);
 
-    const failed = await runExperiment({
-      script: [{ until: 'all serving' }, { kill: 's1' }, { check: 's1 serving' }],
-      expect: ['no leader'],
-    });
-    expect(failed.explanation).toMatch(/\(script\[2\]\)[^]*script\[1\] \(kill\)[^]*\(expect\[0\]\)/);
-    expect(violated.explanation + failed.explanation).not.toMatch(/\blines? \d/i);
-  },
-);
+  const failed = await runExperiment({
+    script: [{ until: 'all serving' }, { kill: 's1' }, { check: 's1 serving' }],
+    expect: ['no leader'],
+  });
+  expect(failed.explanation).toMatch(/\(script\[2\]\)[^]*script\[1\] \(kill\)[^]*\(expect\[0\]\)/);
+  expect(violated.explanation + failed.explanation).not.toMatch(/\blines? \d/i);
+});

@@ -3,7 +3,6 @@
 import { expect, test } from 'vitest';
 import type { Client, forSeeds as promised, Simulation } from '../../src/library/simulate-types.d.ts';
 import { forSeeds } from '../../src/library/for-seeds.ts';
-import { longBecause } from '../support/long-test.ts';
 
 const run = forSeeds as typeof promised;
 const LOST = ['CONNECTIONLOSS', 'SESSIONEXPIRED', 'NODEEXISTS', 'NONODE'];
@@ -52,21 +51,17 @@ async function cacheTest(sim: Simulation<'reader' | 'writer'>): Promise<void> {
     });
 }
 
-test(
-  'forSeeds finds a watch set by a separate call within a few seeds, and reports the original failure',
-  longBecause('it searches for a failure, and minimizes it'),
-  async () => {
-    const failures: string[] = [];
-    const found = run(10, { clients: ['reader', 'writer'] }, (sim) =>
-      cacheTest(sim).catch((error: unknown) => {
-        failures.push(String(error));
-        throw error;
-      }),
-    );
-    await expect(found).rejects.toThrow(/^the cache still has \d+, not 99\n/);
-    expect(failures[0]).toMatch(/the cache still has/);
-  },
-);
+test('forSeeds finds a watch set by a separate call within a few seeds, and reports the original failure', async () => {
+  const failures: string[] = [];
+  const found = run(10, { clients: ['reader', 'writer'] }, (sim) =>
+    cacheTest(sim).catch((error: unknown) => {
+      failures.push(String(error));
+      throw error;
+    }),
+  );
+  await expect(found).rejects.toThrow(/^the cache still has \d+, not 99\n/);
+  expect(failures[0]).toMatch(/the cache still has/);
+});
 
 test("shrinking keeps the same failure, and keeps each fault's recovery", async () => {
   const found = run([1], { clients: ['alice'], faults: ['crash'] }, async (sim) => {

@@ -12,7 +12,6 @@ import { forSeeds as forAppSeeds, takeOver } from '../../src/node/take-over.ts';
 import { generateFailure } from '../explain/generated-failures.ts';
 import { zablab } from '../support/command-line.ts';
 import { savedAs } from '../support/folder.ts';
-import { longBecause } from '../support/long-test.ts';
 import { repeats } from '../support/sample.ts';
 
 const FAILING = `clients: [alice]
@@ -38,7 +37,7 @@ const distinct = (lines: readonly number[]): number[] => [...new Set(lines)].sor
 // These depend on the moment at which the run ends.
 const ENDINGS = ['', 'expect:\n  - all serving\n  - /d/e exists on all\n  - ann is connected\n', 'until: 3s\n'];
 
-test('generated scenarios fail the same lines as in `zablab run`', longBecause('it runs each of them twice'), async () => {
+test('generated scenarios fail the same lines as in `zablab run`', async () => {
   const count = repeats(500, 8);
   const [command, library, shown]: number[][][] = [[], [], []];
 
@@ -261,27 +260,23 @@ test.for<[string, () => Promise<void>, string]>([
   expect(printed).toEqual([expect.stringContaining(text)]);
 });
 
-test.for(['', 'seeds: 1..3\nvary: { limit: [5min, 6min] }\n'])(
-  'runExperiment prints what the command prints, with %j',
-  longBecause('it starts the command and its threads'),
-  async (head) => {
-    const limit = head === '' ? '5min' : '$limit';
-    const text = `${head}clients: [{ name: alice, timeout: ${limit} }]
+test.for(['', 'seeds: 1..3\nvary: { limit: [5min, 6min] }\n'])('runExperiment prints what the command prints, with %j', async (head) => {
+  const limit = head === '' ? '5min' : '$limit';
+  const text = `${head}clients: [{ name: alice, timeout: ${limit} }]
 script:
   - until: alice is connected
   - alice: create /lock
   - alice: set /nope 1
 expect: [/lokc missing on all]
 `;
-    // An experiment's threads need the bundle.
-    const out = execFileSync(process.execPath, ['src/cli/zablab.mjs', 'run', savedAs('a.yaml', text), '--jobs', '1'], { encoding: 'utf8' });
-    await runExperiment(text);
+  // An experiment's threads need the bundle.
+  const out = execFileSync(process.execPath, ['src/cli/zablab.mjs', 'run', savedAs('a.yaml', text), '--jobs', '1'], { encoding: 'utf8' });
+  await runExperiment(text);
 
-    const sentencesIn = (output: string): string[] => output.match(/Warning: .*?(?= \((?:line |\S*:)\d)/g)!.toSorted();
-    expect(sentencesIn(printed.join('\n'))).toEqual(sentencesIn(out));
-    expect(printed.length).toBeGreaterThanOrEqual(3);
-  },
-);
+  const sentencesIn = (output: string): string[] => output.match(/Warning: .*?(?= \((?:line |\S*:)\d)/g)!.toSorted();
+  expect(sentencesIn(printed.join('\n'))).toEqual(sentencesIn(out));
+  expect(printed.length).toBeGreaterThanOrEqual(3);
+});
 
 test("simulate and forSeeds also print a changed timeout and a release's difference, but not what holds only at the end", async () => {
   const options: SeedsSetup<'alice'> = { clients: [{ name: 'alice', timeout: '5min' }], script: [{ alice: 'set /nope 1' }], faults: [] };

@@ -6,7 +6,6 @@ import { delimiter, dirname, join, resolve } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { skipPacking } from '../lab/skip-packing.ts';
 import { newFolder } from '../support/folder.ts';
-import { longBecause } from '../support/long-test.ts';
 import { deadLinks } from '../tidy/pages.ts';
 import { blocksOf, commandsOf, isAsShown, listInstalledPackages, PAGES, type Block } from './blocks.ts';
 import { unpackPackage } from '../support/package.ts';
@@ -41,15 +40,11 @@ function install(name: string): void {
   if (!existsSync(link)) symlinkSync(resolve('node_modules', name), link);
 }
 
-test(
-  'every link in the package leads to a file and a heading in the package',
-  longBecause('the first test also waits for the package to be packed'),
-  () => {
-    const pages = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.md'));
-    expect(pages).toEqual(expect.arrayContaining([...PAGES, 'CHANGELOG.md']));
-    expect(pages.flatMap((path) => deadLinks(join(root, path), readFileSync(join(root, path), 'utf8')))).toEqual([]);
-  },
-);
+test('every link in the package leads to a file and a heading in the package', () => {
+  const pages = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.md'));
+  expect(pages).toEqual(expect.arrayContaining([...PAGES, 'CHANGELOG.md']));
+  expect(pages.flatMap((path) => deadLinks(join(root, path), readFileSync(join(root, path), 'utf8')))).toEqual([]);
+});
 
 test("a site that an instructor publishes has Zablab's license and notice", () => {
   const site = join(newFolder(), 'site');
@@ -57,7 +52,7 @@ test("a site that an instructor publishes has Zablab's license and notice", () =
   for (const name of ['LICENSE', 'NOTICE']) expect(readFileSync(join(site, name), 'utf8')).toBe(readFileSync(name, 'utf8'));
 });
 
-test('a suggested command starts with npx exactly if the real npx ran Zablab', longBecause('it starts the real npx'), () => {
+test('a suggested command starts with npx exactly if the real npx ran Zablab', () => {
   const run = (command: string, ...args: string[]) =>
     execFileSync(command, [...args, 'run', 'basics/watch'], { cwd: project, encoding: 'utf8' });
   expect(run('npx', '--offline', 'zablab')).toContain('To rerun: npx zablab run ');
@@ -76,9 +71,7 @@ function saveFile({ code, file }: Block): void {
   writeFileSync(join(project, file), code);
 }
 
-const AS_A_READER = longBecause("it runs a page's commands with the real package");
-
-test.for(IN_READING_ORDER.filter(hasCommands))('the commands in %s print what the page shows', AS_A_READER, (page) => {
+test.for(IN_READING_ORDER.filter(hasCommands))('the commands in %s print what the page shows', (page) => {
   // Every `lab start` packs the same copy of Zablab, which no later command uses, so CI packs only the README's.
   if (page !== 'README.md' && !IS_FULL_RUN) skipPacking();
 

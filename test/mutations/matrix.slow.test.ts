@@ -10,7 +10,6 @@ import { expectedViolations } from '../../src/simulation/outcome.ts';
 import { parseScenario, type Scenario } from '../../src/scenario/parse-scenario.ts';
 import type { RunResult } from '../../src/simulation/result.ts';
 import { openRun, runToEnd, type RunOptions } from '../../src/simulation/run-scenario.ts';
-import { longBecause } from '../support/long-test.ts';
 import { everyNth, sampleOf } from '../support/sample.ts';
 import { HIDDEN_IN_MASTER, UNBROKEN, WITHOUT_MUTATION, WITHOUT_SCENARIO } from './exceptions.ts';
 
@@ -85,21 +84,17 @@ describe('bug scenarios', () => {
     }
   });
 
-  test(
-    'the master preset reproduces each of its bugs, unless another bug masks it',
-    longBecause("it plays a scenario for each of master's bugs"),
-    () => {
-      const master = (presetMutations('master') ?? []).map(({ id }) => id);
-      for (const id of master) {
-        if (id in WITHOUT_SCENARIO) continue;
-        const scenario = scenarioOf(`${id.toLowerCase()}.yaml`);
-        const hiders = HIDDEN_IN_MASTER[id] ?? [];
-        const isSeen = (mutations: readonly string[]): boolean => violatedIn(play(scenario, { preset: 'fixed', mutations })).length > 0;
-        expect([id, isSeen(master.filter((each) => !hiders.includes(each)))]).toEqual([id, true]);
-        if (hiders.length > 0) expect([id, isSeen(master)]).toEqual([id, false]);
-      }
-    },
-  );
+  test('the master preset reproduces each of its bugs, unless another bug masks it', () => {
+    const master = (presetMutations('master') ?? []).map(({ id }) => id);
+    for (const id of master) {
+      if (id in WITHOUT_SCENARIO) continue;
+      const scenario = scenarioOf(`${id.toLowerCase()}.yaml`);
+      const hiders = HIDDEN_IN_MASTER[id] ?? [];
+      const isSeen = (mutations: readonly string[]): boolean => violatedIn(play(scenario, { preset: 'fixed', mutations })).length > 0;
+      expect([id, isSeen(master.filter((each) => !hiders.includes(each)))]).toEqual([id, true]);
+      if (hiders.length > 0) expect([id, isSeen(master)]).toEqual([id, false]);
+    }
+  });
 
   test('the matrix of mutations and violated invariants matches the golden file', async () => {
     const wide = Math.max(...rows.map(([mutations]) => mutations.length));

@@ -6,7 +6,6 @@ import type { Violation } from '../../src/index.ts';
 import { forSeeds } from '../../src/node/take-over.ts';
 import type { TakenOver } from '../../src/node/take-over-types.d.ts';
 import { Candidate } from '../real/clients/candidate.ts';
-import { longBecause } from '../support/long-test.ts';
 
 /** A candidate that never reconnects after its session expires. The first version of the example had this bug. */
 class OneLife extends Candidate {
@@ -36,20 +35,16 @@ function electionTest(Kind: typeof Candidate): (sim: TakenOver) => Promise<void>
   };
 }
 
-test(
-  "a correct election passes, and one that does not survive session expiry fails with the manual's message",
-  longBecause('it minimizes a failure of a real client'),
-  async () => {
-    const options = { faults: ['crash', 'pause'] as const };
-    await forSeeds(3, options, electionTest(Candidate));
-    const violation = await forSeeds([2], options, electionTest(OneLife)).then(
-      () => null,
-      (error: unknown) => error as Violation,
-    );
-    const [, shown = 'nothing'] = /```\n(timed out after [\s\S]*?)```/.exec(readFileSync('docs/reference/clients.md', 'utf8')) ?? [];
-    expect(violation?.message ?? 'none').toContain(shown);
-  },
-);
+test("a correct election passes, and one that does not survive session expiry fails with the manual's message", async () => {
+  const options = { faults: ['crash', 'pause'] as const };
+  await forSeeds(3, options, electionTest(Candidate));
+  const violation = await forSeeds([2], options, electionTest(OneLife)).then(
+    () => null,
+    (error: unknown) => error as Violation,
+  );
+  const [, shown = 'nothing'] = /```\n(timed out after [\s\S]*?)```/.exec(readFileSync('docs/reference/clients.md', 'utf8')) ?? [];
+  expect(violation?.message ?? 'none').toContain(shown);
+});
 
 test('a program that reads a real clock gets an error naming the packet that differed', async () => {
   const { hrtime } = process;

@@ -13,37 +13,32 @@ import { openRun } from '../../src/simulation/run-scenario.ts';
 import type { ScenarioSimulation } from '../../src/simulation/scenario-checker.ts';
 import { advanceSimulation, applyInput, branchSimulation, openWithCheckpoints } from '../../src/simulation/simulation.ts';
 import { sampleOf } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
 import { runText } from './run-program.ts';
 
 const APPS = ['master-failover', 'service-registry', 'configuration', 'shard-assignment', 'lock'];
 
-test.for(sampleOf(APPS, 1))(
-  'a branch of %s equals a fresh run with the same fault, and rewinding runs no program',
-  longBecause('it plays the application eight times'),
-  async (app) => {
-    const scenario = parseScenario(await loadScenario(`scenarios/apps/${app}.yaml`), app);
-    const open = () => openWithCheckpoints(openRun(scenario, { guard: true }), 200);
-    const finish = (sim: ScenarioSimulation) => {
-      advanceSimulation(sim, { until: 20_000_000 });
-      const { world, clients } = sim.ensemble;
-      return [hashText(world.hash), clients.map(({ node }) => reportAt(world, node))];
-    };
-    const trunk = open();
-    const end = finish(trunk);
-    for (const [i, share] of [0.9, 0.4, 0.7].entries()) {
-      const events = Math.floor(trunk.ensemble.world.events * share);
-      const [branch, fresh] = [branchSimulation(trunk, events), open()];
-      advanceSimulation(fresh, { events, until: Infinity });
-      for (const sim of [branch, fresh]) applyInput(sim, { type: 'kill', node: 2 + i });
-      expect(finish(branch)).toEqual(finish(fresh));
-    }
-    const interpreter = installedInterpreter()!;
-    onTestFinished(() => installInterpreter(interpreter));
-    installInterpreter({ ...interpreter, start: () => expect.unreachable() });
-    expect(finish(branchSimulation(trunk, 1))).toEqual(end);
-  },
-);
+test.for(sampleOf(APPS, 1))('a branch of %s equals a fresh run with the same fault, and rewinding runs no program', async (app) => {
+  const scenario = parseScenario(await loadScenario(`scenarios/apps/${app}.yaml`), app);
+  const open = () => openWithCheckpoints(openRun(scenario, { guard: true }), 200);
+  const finish = (sim: ScenarioSimulation) => {
+    advanceSimulation(sim, { until: 20_000_000 });
+    const { world, clients } = sim.ensemble;
+    return [hashText(world.hash), clients.map(({ node }) => reportAt(world, node))];
+  };
+  const trunk = open();
+  const end = finish(trunk);
+  for (const [i, share] of [0.9, 0.4, 0.7].entries()) {
+    const events = Math.floor(trunk.ensemble.world.events * share);
+    const [branch, fresh] = [branchSimulation(trunk, events), open()];
+    advanceSimulation(fresh, { events, until: Infinity });
+    for (const sim of [branch, fresh]) applyInput(sim, { type: 'kill', node: 2 + i });
+    expect(finish(branch)).toEqual(finish(fresh));
+  }
+  const interpreter = installedInterpreter()!;
+  onTestFinished(() => installInterpreter(interpreter));
+  installInterpreter({ ...interpreter, start: () => expect.unreachable() });
+  expect(finish(branchSimulation(trunk, 1))).toEqual(end);
+});
 
 async function openFailover(where: string, fencing: boolean) {
   if (where === 'the sandbox')

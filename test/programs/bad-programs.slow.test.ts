@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { repeats } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
 import { runProgram } from './run-program.ts';
 
 const withBody = (body: string): string => `export async function alice(zk) {\n  await zk.sleep(1);\n  ${body}\n}`;
@@ -31,17 +30,13 @@ test.for([
   ['new WeakRef({});', "WeakRef, which isn't available"],
   ['await import("node:fs");', `can't import "node:fs"`],
   ['throw null;', "didn't catch an error: null"],
-])(
-  '%s is reported, and the other programs continue',
-  longBecause("a runaway program has to reach the sandbox's real limit"),
-  ([body = '', expected]) => {
-    const bob = 'export async function bob(zk) { let n = 0; while (zk.now < 3500) { await zk.sleep(500); n++; } console.log(n > 3); }';
-    const { violation, printed } = runProgram(`${withBody(body)}\n${bob}`);
-    expect(violation).toContain(expected);
-    expect(violation).toMatch(/^alice /);
-    expect(printed).toEqual(['true']);
-  },
-);
+])('%s is reported, and the other programs continue', ([body = '', expected]) => {
+  const bob = 'export async function bob(zk) { let n = 0; while (zk.now < 3500) { await zk.sleep(500); n++; } console.log(n > 3); }';
+  const { violation, printed } = runProgram(`${withBody(body)}\n${bob}`);
+  expect(violation).toContain(expected);
+  expect(violation).toMatch(/^alice /);
+  expect(printed).toEqual(['true']);
+});
 
 test.for([
   [withBody('const = 1;'), /^app.ts:3:\d+: syntax error/],

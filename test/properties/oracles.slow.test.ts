@@ -6,7 +6,6 @@ import { PROPERTY_IDS, type PropertyId } from '../../src/properties/catalog.ts';
 import { firstEvents } from '../support/property-oracles.ts';
 import { sayRandomNotes } from '../support/random-notes.ts';
 import { makeNotedRun } from '../support/scripted-notes.ts';
-import { longBecause } from '../support/long-test.ts';
 
 /** Properties that need a meaningful history, which random notes do not form. Each has its own tests. */
 const OF_HISTORIES: readonly PropertyId[] = [
@@ -28,27 +27,23 @@ const OWN_IDS = PROPERTY_IDS.filter((id) => !OF_HISTORIES.includes(id));
 const RUNS = 300;
 const WITHIN_US = 300_000;
 
-test(
-  'on random runs, every invariant finds the same violation at the same event as its reference implementation',
-  longBecause('the reference implementations are naive on purpose'),
-  () => {
-    const violated = new Map<string, number>();
-    const exercised = new Map<string, number>();
-    for (let seed = 1; seed <= RUNS; seed++) {
-      const run = makeNotedRun({ properties: OWN_IDS, live: { withinUs: WITHIN_US } });
-      sayRandomNotes(run, seed, 40);
-      const oracles = firstEvents(run.notes, run.servers, WITHIN_US);
-      for (const { id, violation, count } of currentPropertyReports(run.checker)) {
-        expect({ seed, id, event: violation?.event ?? null }).toEqual({ seed, id, event: oracles.get(id) ?? null });
-        if (violation !== null) violated.set(id, (violated.get(id) ?? 0) + 1);
-        if (count > 0 && violation === null) exercised.set(id, (exercised.get(id) ?? 0) + 1);
-      }
+test('on random runs, every invariant finds the same violation at the same event as its reference implementation', () => {
+  const violated = new Map<string, number>();
+  const exercised = new Map<string, number>();
+  for (let seed = 1; seed <= RUNS; seed++) {
+    const run = makeNotedRun({ properties: OWN_IDS, live: { withinUs: WITHIN_US } });
+    sayRandomNotes(run, seed, 40);
+    const oracles = firstEvents(run.notes, run.servers, WITHIN_US);
+    for (const { id, violation, count } of currentPropertyReports(run.checker)) {
+      expect({ seed, id, event: violation?.event ?? null }).toEqual({ seed, id, event: oracles.get(id) ?? null });
+      if (violation !== null) violated.set(id, (violated.get(id) ?? 0) + 1);
+      if (count > 0 && violation === null) exercised.set(id, (exercised.get(id) ?? 0) + 1);
     }
-    // Each property must be violated in some runs and hold in others. Otherwise the comparison would prove nothing.
-    expect(OWN_IDS.filter((id) => (violated.get(id) ?? 0) < 1)).toEqual([]);
-    expect(OWN_IDS.filter((id) => (exercised.get(id) ?? 0) < 2 && id !== 'I-BOOT')).toEqual([]);
-  },
-);
+  }
+  // Each property must be violated in some runs and hold in others. Otherwise the comparison would prove nothing.
+  expect(OWN_IDS.filter((id) => (violated.get(id) ?? 0) < 1)).toEqual([]);
+  expect(OWN_IDS.filter((id) => (exercised.get(id) ?? 0) < 2 && id !== 'I-BOOT')).toEqual([]);
+});
 
 test("a forked checker behaves like the original, and neither sees the other's notes", () => {
   for (let seed = 1; seed <= 40; seed++) {

@@ -5,7 +5,6 @@ import { readPlantedBugs } from '../../scripts/planted-bugs/planted-bug.ts';
 import { importWithPlantedBugs } from '../../scripts/planted-bugs/switchable-build.ts';
 import { harmLevelOf } from '../../src/search/hunt/harm-level.ts';
 import type * as HuntedScenario from '../support/hunted-scenario.ts';
-import { longBecause } from '../support/long-test.ts';
 
 const entry = new URL('../support/hunted-scenario.ts', import.meta.url);
 const { withPlantedBug, runWithHuntedInvariants, huntSeed } = await importWithPlantedBugs<typeof HuntedScenario>(entry);
@@ -36,7 +35,7 @@ test.for([
   expect(violations.map(harmLevelOf)).toEqual([harm]);
 });
 
-test('the default hunt finds a mistake in error handling, by failing a step', longBecause('it takes two batches of walks'), () => {
+test('the default hunt finds a mistake in error handling, by failing a step', () => {
   const find = withPlantedBug('epoch-lock-kept', () => huntSeed(33));
   expect(find).toMatchObject({ property: 'I-STUCK', strategy: 'walks', repro: expect.stringMatching(/disk: .*fail: /) });
   expect(violationsWith('epoch-lock-kept', find!.repro!.replace(/^expect:[^]*/m, ''))).toMatchObject([{ property: 'I-STUCK' }]);

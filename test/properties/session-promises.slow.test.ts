@@ -6,7 +6,6 @@ import { readBuiltInScenario } from '../../src/cli/io/scenario-input.ts';
 import { scriptHuntProperties } from '../../src/search/from-script/starting-point.ts';
 import { checkedProperties, type HuntSettings } from '../../src/search/hunt/campaign.ts';
 import { HUNT_STRATEGIES } from '../../src/search/strategies/strategy.ts';
-import { longBecause } from '../support/long-test.ts';
 import { repeats } from '../support/sample.ts';
 import { script, SESSION_PROMISES } from './session-promises.ts';
 import type * as SessionRuns from './session-runs.ts';
@@ -23,7 +22,7 @@ test.for(BREAKS)('the break $id violates $property ($kind)', ({ id, property, ki
   expect(unexpected.map(({ violation }) => `${violation?.property} ${violation?.kind}`)).toContain(`${property} ${kind}`);
 });
 
-test('each violation of I-LEASE is explained', longBecause('it minimizes each violation'), async () => {
+test('each violation of I-LEASE is explained', async () => {
   const stories = BREAKS.filter(({ property }) => property === 'I-LEASE').map(({ id, scenario }) => {
     const { headline, steps } = withPlantedBug(id, () => tellMinimized(scenario, 0, ['I-LEASE']))!.explanation;
     return [`${id}: ${headline}`, ...steps.map(({ title, text }) => `  ${title}: ${text}`.trimEnd())].join('\n');

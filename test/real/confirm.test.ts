@@ -7,8 +7,6 @@ import type { ConfirmJson } from '../../src/cli/serve/confirm-json.ts';
 import { findReference } from '../conformance/reference.ts';
 import { UNINTERRUPTED, zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
-import { longBecause } from '../support/long-test.ts';
-import { inFullRun } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 
 /** A hunt's counterexample. Its times assume a first election that takes a fraction of a second. */
@@ -27,57 +25,45 @@ script:
 `;
 
 suite('real server among simulated ones', findReference(), ({ jar }) => {
-  inFullRun(() => {
-    test('ZOOKEEPER-4643 is confirmed, and its recording replays without Java', async () => {
-      const recording = join(newFolder(), 'real.ndjson');
-      const { code, out, err } = await zablab(
-        ['confirm', 'bugs/zookeeper-4643', '--real', 's1', '--no-baseline', '--record', recording],
-        UNINTERRUPTED,
-      );
-      expect(out).toMatch(/^SAME [^]*with a real s1 \(ZooKeeper 3\.8\.0\): I-LOSS \(.*\) is violated/);
-      expect({ code, err }).toEqual({ code: 0, err: '' });
-      expect((await zablab(['replay', recording])).out).toContain('The replay matches the recording.');
-      expect((await zablab(['run', recording])).out).toContain('I-LOSS (no committed write is lost) violated');
-    });
-
-    test("a hunt's timed counterexample is confirmed in lockstep", async () => {
-      const [file, recording] = ['found.yaml', 'real.ndjson'].map((name) => join(newFolder(), name)) as [string, string];
-      writeFileSync(file, TIMED);
-      const { out } = await zablab(['confirm', file, '--real', 's1', '--no-baseline', '--json', '--record', recording], UNINTERRUPTED);
-      expect(JSON.parse(out)).toMatchObject({ release: '3.8.0', verdict: 'same', model: ['I-CODE'], withReal: ['I-CODE'] });
-      expect(readFileSync(recording, 'utf8')).toContain('"hasSimulatedTiming":true');
-    });
+  test('ZOOKEEPER-4643 is confirmed, and its recording replays without Java', { tags: ['full'] }, async () => {
+    const recording = join(newFolder(), 'real.ndjson');
+    const { code, out, err } = await zablab(
+      ['confirm', 'bugs/zookeeper-4643', '--real', 's1', '--no-baseline', '--record', recording],
+      UNINTERRUPTED,
+    );
+    expect(out).toMatch(/^SAME [^]*with a real s1 \(ZooKeeper 3\.8\.0\): I-LOSS \(.*\) is violated/);
+    expect({ code, err }).toEqual({ code: 0, err: '' });
+    expect((await zablab(['replay', recording])).out).toContain('The replay matches the recording.');
+    expect((await zablab(['run', recording])).out).toContain('I-LOSS (no committed write is lost) violated');
   });
 
-  test(
-    'a control says so if the bug needs no exact timing',
-    { ...longBecause('it runs a real server through a scenario and its control'), timeout: 300_000 },
-    async () => {
-      const { out } = await zablab(['confirm', 'bugs/trunc-snapshot-not-fsynced', '--real', 's3'], UNINTERRUPTED);
-      expect(out).toContain('I-REC is violated too, as in the model, because this bug needs no exact timing');
-    },
-  );
+  test("a hunt's timed counterexample is confirmed in lockstep", { tags: ['full'] }, async () => {
+    const [file, recording] = ['found.yaml', 'real.ndjson'].map((name) => join(newFolder(), name)) as [string, string];
+    writeFileSync(file, TIMED);
+    const { out } = await zablab(['confirm', file, '--real', 's1', '--no-baseline', '--json', '--record', recording], UNINTERRUPTED);
+    expect(JSON.parse(out)).toMatchObject({ release: '3.8.0', verdict: 'same', model: ['I-CODE'], withReal: ['I-CODE'] });
+    expect(readFileSync(recording, 'utf8')).toContain('"hasSimulatedTiming":true');
+  });
 
-  test(
-    'a single voter with an observer starts, and the time is that of the whole command',
-    longBecause('it starts a real server'),
-    async () => {
-      const stdin = 'name: x\nensemble: { servers: 1, observers: 1 }\nscript: [until: s1 serving]\n';
-      const { out } = await zablab(['confirm', '-', '--real', 's1', '--json'], { ...UNINTERRUPTED, stdin });
-      const { withReal, verdict, attempts, wallMs } = JSON.parse(out) as ConfirmJson;
-      expect([withReal, verdict === 'parted']).toEqual([[], false]);
-      expect(wallMs).toBeGreaterThan(attempts.reduce((sum, attempt) => sum + attempt.wallMs, 0));
-    },
-  );
+  test('a control says so if the bug needs no exact timing', { timeout: 300_000 }, async () => {
+    const { out } = await zablab(['confirm', 'bugs/trunc-snapshot-not-fsynced', '--real', 's3'], UNINTERRUPTED);
+    expect(out).toContain('I-REC is violated too, as in the model, because this bug needs no exact timing');
+  });
 
-  inFullRun(() => {
-    test("a different reply is traced to the release's bug, and the real tree is read", async () => {
-      const stdin = `name: x
+  test('a single voter with an observer starts, and the time is that of the whole command', async () => {
+    const stdin = 'name: x\nensemble: { servers: 1, observers: 1 }\nscript: [until: s1 serving]\n';
+    const { out } = await zablab(['confirm', '-', '--real', 's1', '--json'], { ...UNINTERRUPTED, stdin });
+    const { withReal, verdict, attempts, wallMs } = JSON.parse(out) as ConfirmJson;
+    expect([withReal, verdict === 'parted']).toEqual([[], false]);
+    expect(wallMs).toBeGreaterThan(attempts.reduce((sum, attempt) => sum + attempt.wallMs, 0));
+  });
+
+  test("a different reply is traced to the release's bug, and the real tree is read", { tags: ['full'] }, async () => {
+    const stdin = `name: x
 clients: [{ name: alice, servers: s1 }]
 script: [until: all serving, alice: "create -e /a x world:anyone:w", alice: stat /a]`;
-      const { out } = await zablab(['confirm', '-', '--real', 's1'], { ...UNINTERRUPTED, stdin });
-      expect(out).toMatch(/^SAME .*like its preset.*ZOOKEEPER-2590[^]*3 final trees \(including s1's\)[^]*model: stat \/a → NOAUTH/);
-    });
+    const { out } = await zablab(['confirm', '-', '--real', 's1'], { ...UNINTERRUPTED, stdin });
+    expect(out).toMatch(/^SAME .*like its preset.*ZOOKEEPER-2590[^]*3 final trees \(including s1's\)[^]*model: stat \/a → NOAUTH/);
   });
 
   test('a class path without a logger is refused as invalid input', async () => {

@@ -14,7 +14,6 @@ import {
 } from '../../src/real-server/verdict.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import type { RunResult } from '../../src/simulation/result.ts';
-import { longBecause } from '../support/long-test.ts';
 
 const bug = (name: string, real: string): SimulatedRun =>
   simulateBaseline(parseScenario(readBuiltInScenario(`bugs/${name}`), name), {}, real, () => undefined);
@@ -155,19 +154,12 @@ describe('the forecast for a release', () => {
     });
   });
 
-  test(
-    "names the bugs that hide the scenario's, and keeps them from hiding it in the model to follow",
-    longBecause("it reruns the scenario without each of the release's bugs"),
-    () => {
-      const model = bug('zookeeper-4685', 's1');
-      const forecast = predictReleaseBehavior(model, 's1', '3.8.0');
-      expect(findOtherExplainingBugs(model, 's1', forecast, firstViolationOf(forecast.result))).toEqual([
-        'ZOOKEEPER-4643',
-        'ZOOKEEPER-3023',
-      ]);
-      const followed = selectLockstepBugs(model, 's1', forecast);
-      expect(followed).toContain('ZOOKEEPER-4466');
-      expect(firstViolationOf(runWithBugs(model.run, 's1', followed))?.kind).toBe('bad-ack');
-    },
-  );
+  test("names the bugs that hide the scenario's, and keeps them from hiding it in the model to follow", () => {
+    const model = bug('zookeeper-4685', 's1');
+    const forecast = predictReleaseBehavior(model, 's1', '3.8.0');
+    expect(findOtherExplainingBugs(model, 's1', forecast, firstViolationOf(forecast.result))).toEqual(['ZOOKEEPER-4643', 'ZOOKEEPER-3023']);
+    const followed = selectLockstepBugs(model, 's1', forecast);
+    expect(followed).toContain('ZOOKEEPER-4466');
+    expect(firstViolationOf(runWithBugs(model.run, 's1', followed))?.kind).toBe('bad-ack');
+  });
 });

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { skipPacking } from '../lab/skip-packing.ts';
 import { zablab } from '../support/command-line.ts';
-import { longBecause } from '../support/long-test.ts';
 import { IS_FULL_RUN } from '../support/sample.ts';
 import { findBreaks, readKeptAnswers } from './breaks.ts';
 import { runCommandLine, type CommandRunner } from './command-lines.ts';
@@ -22,7 +21,6 @@ const runInThisProcess: CommandRunner = async (argv, cwd) => {
 
 test.for(readKeptAnswers().filter(([line]) => !line.includes('--real')))(
   '%s answers as it did in every release',
-  longBecause("a released command line can't be given a smaller input"),
   async ([line, answers]) => {
     if (line.startsWith('lab start')) skipPacking();
     const isSpawned = IS_FULL_RUN || NEEDS_PROCESS.test(line);

@@ -8,7 +8,6 @@ import { runCli } from '../../src/cli/program.ts';
 import { HUNT_STRATEGIES } from '../../src/search/strategies/strategy.ts';
 import { memoryTerminal, zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
-import { longBecause } from '../support/long-test.ts';
 import { summarizeSeed } from './strategy-seeds.ts';
 
 const PINNED: ReturnType<typeof summarizeSeed>[] = ['0.8.0', '0.10.0', '0.11.0'].flatMap((version) =>
@@ -21,27 +20,23 @@ const CORRECTED: Readonly<Record<string, string>> = { 'lasting 7': '0.10.0', 'me
 const hunt = (line: string, ...more: string[]) => zablab(['hunt', '--no-shrink', '--jobs', '1', ...line.split(' '), ...more]);
 const savedIn = (folder: string) => JSON.parse(readFileSync(join(folder, 'hunt.json'), 'utf8'));
 
-test.for(HUNT_STRATEGIES)('%s gives its pinned seeds the same runs', longBecause("a pinned seed's run can't be made shorter"), (name) => {
+test.for(HUNT_STRATEGIES)('%s gives its pinned seeds the same runs', (name) => {
   const pinned = PINNED.filter(({ strategy }) => strategy === name);
   expect(pinned).not.toEqual([]);
   expect(pinned.map(({ seed }) => summarizeSeed(name, seed, CORRECTED[`${name} ${seed}`]))).toEqual(pinned);
 });
 
-test(
-  "a command from 0.7.0 still finds and saves its bug, unless it's given another strategy",
-  longBecause('it hunts with both strategies'),
-  async () => {
-    const out = newFolder();
-    expect(await hunt('--bug ZOOKEEPER-4537 --seed 46 --out', out)).toMatchObject({
-      code: 1,
-      err: expect.stringContaining('--strategy full'),
-    });
-    expect(savedIn(out)).toMatchObject({ strategy: 'full', found: [{ seed: 46 }] });
-    expect(readdirSync(out)).toContain(savedIn(out).found[0].repro);
+test("a command from 0.7.0 still finds and saves its bug, unless it's given another strategy", async () => {
+  const out = newFolder();
+  expect(await hunt('--bug ZOOKEEPER-4537 --seed 46 --out', out)).toMatchObject({
+    code: 1,
+    err: expect.stringContaining('--strategy full'),
+  });
+  expect(savedIn(out)).toMatchObject({ strategy: 'full', found: [{ seed: 46 }] });
+  expect(readdirSync(out)).toContain(savedIn(out).found[0].repro);
 
-    expect(await hunt('--bug ZOOKEEPER-4537 --seed 46 --strategy varied')).toMatchObject({ code: 0 });
-  },
-);
+  expect(await hunt('--bug ZOOKEEPER-4537 --seed 46 --strategy varied')).toMatchObject({ code: 0 });
+});
 
 test('a seed that passes with both strategies is reported and saved as one run of the default', async () => {
   const out = newFolder();

@@ -11,7 +11,6 @@ import { zablab } from '../support/command-line.ts';
 import { runText } from '../support/run-text.ts';
 import { repeats } from '../support/sample.ts';
 import { readRunKeys } from '../../src/search/shrink/document.ts';
-import { longBecause } from '../support/long-test.ts';
 
 const CLIENT = 'clients: [{ name: app, servers: s3, timeout: 20s }]';
 const READY = ['until: all serving', 'app: create /k', 'wait: 100ms'];
@@ -31,15 +30,11 @@ test.each([
 test.each([
   ['4s', /2\.4\d s waiting for TCP's next retransmission/],
   ['8s', /2\.0 s waiting for TCP's next retransmission.* in the election/],
-])(
-  'the split of the outage after a cut of %s names the wait for TCP',
-  longBecause('it explains an outage under a workload, with replays'),
-  async (cut, part) => {
-    const stdin = `${readFileSync('test/real/what-if/short-partition.yaml', 'utf8')}expect: [app has outage below 1s]\n`;
-    const { out } = await zablab(['run', '-', '--set', `cut=${cut}`, '--seed', '1'], { stdin });
-    expect(out.replaceAll('\n', ' ')).toMatch(part);
-  },
-);
+])('the split of the outage after a cut of %s names the wait for TCP', async (cut, part) => {
+  const stdin = `${readFileSync('test/real/what-if/short-partition.yaml', 'utf8')}expect: [app has outage below 1s]\n`;
+  const { out } = await zablab(['run', '-', '--set', `cut=${cut}`, '--seed', '1'], { stdin });
+  expect(out.replaceAll('\n', ' ')).toMatch(part);
+});
 
 test('generated partitions raise no false alarm', () => {
   const fault = fc.constantFrom(

@@ -9,8 +9,7 @@ import { readFragment } from '../../src/scenario/share/fragment.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import { zablab } from '../support/command-line.ts';
 import { runText } from '../support/run-text.ts';
-import { inFullRun, repeats, sampleWhere } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
+import { repeats, sampleWhere } from '../support/sample.ts';
 
 const CLIENTS = ['a', 'b', 'c'].map((name, i) => `{ name: ${name}, servers: s${i + 1}, curator: true }`).join(', ');
 /** As in test/real/what-if/packet-loss.yaml. */
@@ -37,16 +36,14 @@ const MEASURED: [number, string, number, number[]][] = [
   [100, '5%', 10, [3.5, 577]],
 ];
 
-inFullRun(() => {
-  test.for(sampleWhere(MEASURED, ([rate, loss]) => rate === 20 && loss === '5%'))(
-    'at %i writes a second and %s loss, latencies are within a factor of three of real ones',
-    longBecause('a p99 needs hundreds of writes'),
-    ([rate, loss, seconds, real]) => {
-      const ratios = latenciesMs('realistic', rate, loss, seconds).map((ms, i) => ms / real[i]!);
-      expect(ratios.filter((ratio) => ratio < 1 / 3 || ratio > 3)).toEqual([]);
-    },
-  );
-});
+test.for(sampleWhere(MEASURED, ([rate, loss]) => rate === 20 && loss === '5%'))(
+  'at %i writes a second and %s loss, latencies are within a factor of three of real ones',
+  { tags: ['full'] },
+  ([rate, loss, seconds, real]) => {
+    const ratios = latenciesMs('realistic', rate, loss, seconds).map((ms, i) => ms / real[i]!);
+    expect(ratios.filter((ratio) => ratio < 1 / 3 || ratio > 3)).toEqual([]);
+  },
+);
 
 test('simple timing still makes every lost packet hold up the rest', () => {
   expect(latenciesMs('simple', 100, '5%', 3)[0]).toBeGreaterThan(300);

@@ -7,7 +7,6 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
 import { repeats } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
 
 const MARKS = ['&a ', '*a', '!!x ', '!t ', '<<: ', '? ', '- ', ': ', '# ', '{', '}', '[', ']', ',', '"', "'", '|\n', '>\n', '%', '@', '`'];
 const CHARACTERS = ['\t', '\r', '\r\n', '\n', '\n\n', '\u0000', '\u0007', '\u2028', '\ufeff', '\ud800', '\u{1f600}'];
@@ -141,7 +140,7 @@ test.for<[string, string]>([
   expect(() => parseScenario(text, 'x.yaml')).toThrow(`x.yaml:${place}: "mode" must be fine or coarse, but got "fien"`);
 });
 
-describe('pathological input does not hang the parser', longBecause('only a huge input shows a hang'), () => {
+describe('pathological input does not hang the parser', () => {
   const bomb = [
     'a: &a0 [x, x, x, x, x, x, x, x, x, x]',
     ...Array.from({ length: 12 }, (_, i) => `b${i}: &a${i + 1} [${`*a${i}, `.repeat(10)}]`),

@@ -8,7 +8,7 @@ import { serverContextOf } from '../../src/ensemble/views.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { parseRecordedAction } from '../../src/simulation/recording-actions.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
-import { inFullRun, repeats } from '../support/sample.ts';
+import { repeats } from '../support/sample.ts';
 import { zablab } from '../support/command-line.ts';
 import { SETTING_SHAPES } from '../../src/actions/restart-settings.ts';
 import { runText } from '../support/run-text.ts';
@@ -198,23 +198,21 @@ const MEANWHILE = fc.constantFrom(
   'big: set /k, size: 10KB, async: true',
 );
 
-inFullRun(() => {
-  test('generated rolling changes raise no false alarm', () => {
-    const head = `ensemble: { snapCount: 6, purgeInterval: 5s }
+test('generated rolling changes raise no false alarm', { tags: ['full'] }, () => {
+  const head = `ensemble: { snapCount: 6, purgeInterval: 5s }
 clients: [{ name: big, address: 10.1.1.1, timeout: 1min }, { name: app, address: 10.1.1.1 }]`;
-    const servers = fc.shuffledSubarray(['s1', 's2', 's3'], { minLength: 1 });
+  const servers = fc.shuffledSubarray(['s1', 's2', 's3'], { minLength: 1 });
 
-    const property = fc.property(SETTINGS, fc.nat(1023), servers, MEANWHILE, (drawn, mask, names, line) => {
-      const settings = Object.fromEntries(Object.entries(drawn).filter((_, i) => (mask >> i) % 2 === 1));
-      const restarts = names.flatMap((server) => [
-        `restart: ${JSON.stringify({ server, ...settings })}, for: 1s`,
-        'wait: 5s',
-        line,
-        'wait: 20s',
-      ]);
-      const load = 'workload: { clients: app, do: set /k $n, rate: 1/s, for: 80s }';
-      expect(play(['app: create /k', load, ...restarts, 'wait: 25s', 'calm: all', 'wait: 200s'], head).alarms).toEqual([]);
-    });
-    fc.assert(property, { numRuns: repeats(60, 8), endOnFailure: true });
+  const property = fc.property(SETTINGS, fc.nat(1023), servers, MEANWHILE, (drawn, mask, names, line) => {
+    const settings = Object.fromEntries(Object.entries(drawn).filter((_, i) => (mask >> i) % 2 === 1));
+    const restarts = names.flatMap((server) => [
+      `restart: ${JSON.stringify({ server, ...settings })}, for: 1s`,
+      'wait: 5s',
+      line,
+      'wait: 20s',
+    ]);
+    const load = 'workload: { clients: app, do: set /k $n, rate: 1/s, for: 80s }';
+    expect(play(['app: create /k', load, ...restarts, 'wait: 25s', 'calm: all', 'wait: 200s'], head).alarms).toEqual([]);
   });
+  fc.assert(property, { numRuns: repeats(60, 8), endOnFailure: true });
 });

@@ -14,7 +14,6 @@ import { seek } from '../../src/simulation/timeline.ts';
 import { OPERATOR_STEPS } from '../real/evidence/trials.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
 import { everyNth, sampleWhere } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
 import { claimsNotShown } from './claims.ts';
 import { failures, transcribe, transcriptPath, WITH_TRANSCRIPT } from './transcribed.ts';
 
@@ -52,24 +51,20 @@ const results = new Map<string, RunResult>();
 
 const resultOf = (file: string, text: string): RunResult => results.get(file) ?? runToEnd(openRun(parseScenario(text, file)));
 
-test.for(SHIPPED)(
-  '%s matches its golden transcript and its description',
-  longBecause('a few scenarios wait for minutes'),
-  async ([file, text]) => {
-    const isTranscribed = WITH_TRANSCRIPT.some(([each]) => each === file);
-    const isReplayed = REPLAYED.some(([each]) => each === file);
-    const played = transcribe(parseScenario(text, file), { isNarrated: isTranscribed, isReplayed });
-    results.set(file, played.result);
+test.for(SHIPPED)('%s matches its golden transcript and its description', async ([file, text]) => {
+  const isTranscribed = WITH_TRANSCRIPT.some(([each]) => each === file);
+  const isReplayed = REPLAYED.some(([each]) => each === file);
+  const played = transcribe(parseScenario(text, file), { isNarrated: isTranscribed, isReplayed });
+  results.set(file, played.result);
 
-    if (isTranscribed) {
-      await expect(played.transcript, 'run `npm run generate -- golden`').toMatchFileSnapshot(`../../${transcriptPath(file)}`);
-      expect(failures(played.result)).toEqual([]);
-    }
-    // Excludes lessons, whose descriptions depend on the reader's actions, and models, whose descriptions are about an exploration.
-    if (!/\/(?:lessons|earlier|models)\//.test(file)) expect(claimsNotShown(played.run, played.notes)).toEqual([]);
-    if (isReplayed) checkReplays(file, played);
-  },
-);
+  if (isTranscribed) {
+    await expect(played.transcript, 'run `npm run generate -- golden`').toMatchFileSnapshot(`../../${transcriptPath(file)}`);
+    expect(failures(played.result)).toEqual([]);
+  }
+  // Excludes lessons, whose descriptions depend on the reader's actions, and models, whose descriptions are about an exploration.
+  if (!/\/(?:lessons|earlier|models)\//.test(file)) expect(claimsNotShown(played.run, played.notes)).toEqual([]);
+  if (isReplayed) checkReplays(file, played);
+});
 
 /** The verdict must be the same when traced, and after seeking backward and forward. */
 function checkReplays(file: string, { run, simulation, result }: ReturnType<typeof transcribe>): void {
@@ -88,7 +83,7 @@ function checkReplays(file: string, { run, simulation, result }: ReturnType<type
   expect(buildRunResult(run, again), 'a branch from the middle').toEqual(result);
 }
 
-test('scenarios have the same trace in two processes', longBecause('it starts a process, whose simulator is still cold'), async () => {
+test('scenarios have the same trace in two processes', async () => {
   const sample = everyNth(REPLAYED, 5, 2);
   const elsewhere = await playElsewhere(sample.map(([file]) => file));
 

@@ -6,7 +6,6 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { newFolder } from '../support/folder.ts';
-import { longBecause } from '../support/long-test.ts';
 
 const urlOf = (path: string): string => pathToFileURL(resolve(path)).href;
 
@@ -50,7 +49,7 @@ function makeRepository() {
   return { cwd, write, run };
 }
 
-test('test:all repeats only what has not passed, until something changes', longBecause('it starts Vitest three times'), () => {
+test('test:all repeats only what has not passed, until something changes', () => {
   const { cwd, write, run } = makeRepository();
 
   write('long.log');
@@ -64,35 +63,27 @@ test('test:all repeats only what has not passed, until something changes', longB
   expect(run('all')).toEqual({ status: 0, ran: ['long+', 'quick+'], last: expect.stringContaining('with your uncommitted changes') });
 });
 
-test(
-  'test:all counts neither a file that lacked a tool, nor a part during which the project changed',
-  longBecause('it starts Vitest three times'),
-  () => {
-    const { cwd, write, run } = makeRepository();
-    write('test/long.slow.test.ts', `${testText('long')}\ntest.skip('not run: java (install a JDK)', () => {});`);
-    write('test/quick.test.ts', `${testText('quick')}\nif (existsSync('edits.log')) appendFileSync('edited.ts', '');`);
+test('test:all counts neither a file that lacked a tool, nor a part during which the project changed', () => {
+  const { cwd, write, run } = makeRepository();
+  write('test/long.slow.test.ts', `${testText('long')}\ntest.skip('not run: java (install a JDK)', () => {});`);
+  write('test/quick.test.ts', `${testText('quick')}\nif (existsSync('edits.log')) appendFileSync('edited.ts', '');`);
 
-    write('edits.log');
-    expect(run('all')).toMatchObject({ status: 1, last: expect.stringContaining("results don't count") });
+  write('edits.log');
+  expect(run('all')).toMatchObject({ status: 1, last: expect.stringContaining("results don't count") });
 
-    for (const file of ['edits.log', 'edited.ts']) rmSync(join(cwd, file));
-    expect(run('all')).toEqual({ status: 0, ran: ['long+', 'quick+'], last: expect.stringContaining('1 of 2 files have passed') });
-    expect(run('all').ran).toEqual(['long+']);
-  },
-);
+  for (const file of ['edits.log', 'edited.ts']) rmSync(join(cwd, file));
+  expect(run('all')).toEqual({ status: 0, ran: ['long+', 'quick+'], last: expect.stringContaining('1 of 2 files have passed') });
+  expect(run('all').ran).toEqual(['long+']);
+});
 
-test(
-  'test:related runs a long file only if a change concerns it, and says what it left out',
-  longBecause('it starts Vitest three times'),
-  () => {
-    const { write, run } = makeRepository();
-    expect(run('related')).toEqual({ status: 0, ran: ['quick'], last: expect.stringContaining('Left out 1 of the 1 long files (100%') });
+test('test:related runs a long file only if a change concerns it, and says what it left out', () => {
+  const { write, run } = makeRepository();
+  expect(run('related')).toEqual({ status: 0, ran: ['quick'], last: expect.stringContaining('Left out 1 of the 1 long files (100%') });
 
-    write('test/long.slow.test.ts', `${testText('long')}\n`);
-    write('long.log');
-    expect(run('related')).toEqual({ status: 1, ran: ['long', 'quick'], last: expect.stringContaining('Left out 0 of the 1') });
-  },
-);
+  write('test/long.slow.test.ts', `${testText('long')}\n`);
+  write('long.log');
+  expect(run('related')).toEqual({ status: 1, ran: ['long', 'quick'], last: expect.stringContaining('Left out 0 of the 1') });
+});
 
 test.for([
   ['all', '--help', 0],

@@ -12,8 +12,7 @@ import { REQUEST_RULES } from '../../src/serverlog/rules/requests.ts';
 import { SECURITY_RULES } from '../../src/serverlog/rules/security.ts';
 import { incidentViewModel } from '../../src/view/incident.ts';
 import { laneText } from '../../web/text/incident.ts';
-import { longBecause } from '../support/long-test.ts';
-import { inFullRun, repeats } from '../support/sample.ts';
+import { repeats } from '../support/sample.ts';
 import { CLIENT_ENTRIES, SERVER_ENTRIES } from './harmless-entries.ts';
 import { logLine, reportOn, SAMPLES } from './read.ts';
 
@@ -74,12 +73,10 @@ describe.for(INCIDENTS)('the root cause of %s', (name) => {
     );
   });
 
-  inFullRun(() => {
-    test('stays when any one harmless entry is added', longBecause('it reads the incident twice for each entry'), () => {
-      const { id } = verdictOf([log]);
-      const changesIt = (entry: string): boolean => [0.05, 0.5].some((share) => verdictOf(addEntries(log, [entry], share)).id !== id);
-      expect(Object.keys(ENTRIES).filter(changesIt)).toEqual([]);
-    });
+  test('stays when any one harmless entry is added', { tags: ['full'] }, () => {
+    const { id } = verdictOf([log]);
+    const changesIt = (entry: string): boolean => [0.05, 0.5].some((share) => verdictOf(addEntries(log, [entry], share)).id !== id);
+    expect(Object.keys(ENTRIES).filter(changesIt)).toEqual([]);
   });
 });
 

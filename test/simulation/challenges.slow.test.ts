@@ -7,8 +7,7 @@ import { isActionAllowed, toScriptLineList } from '../../src/scenario/lesson/bea
 import { NEWEST_RELEASE } from '../../src/mutations/releases.ts';
 import { checkAnswers } from '../support/challenge-answers.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
-import { inFullRun, repeats, sampleOf, sampleWhere } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
+import { repeats, sampleOf, sampleWhere } from '../support/sample.ts';
 
 const lessons = SHIPPED.filter(([file]) => file.startsWith('scenarios/lessons/'));
 
@@ -50,42 +49,38 @@ const SLIPS: [RegExp, Lines][] = [
   [/half-a|your-own/, strayZnode('carol')],
 ];
 
-inFullRun(() => {
-  test.for(sampled)(
-    'every right answer in %s still wins with extra reads, waits, and a corrected slip',
-    longBecause('it replays the lesson for every right answer'),
-    ([file, text]) => {
-      const scenario = parseScenario(text, file);
-      const clients = ['alice', 'bob', 'carol'].filter((name) => text.includes(`name: ${name}`));
-      const [, slip] = SLIPS.find(([names]) => names.test(file))!;
-      const isTyped = clients.some((name) => name in slip[0]!);
-      for (const [index, beat] of scenario.document.beats!.entries()) {
-        if (beat.goal === undefined) continue;
-        expect(Object.keys(beat.goal).length).toBeLessThanOrEqual(3);
-        const typists = clients.filter((name) => beat.allow!.some((entry) => entry.startsWith(name)));
-        const reads = typists.flatMap((name) => READS.map((read) => [{ [name]: read }]));
-        const waits = (RACES.test(file) ? ['10ms'] : ['10ms', '1s', '5s']).map((wait) => [{ wait }]);
-        const extra = fc.noBias(
-          fc.oneof(
-            ...[reads, waits, [isTyped ? slip : []]].filter((each) => each.length > 0).map((each) => fc.constantFrom<Lines>(...each)),
-          ),
+test.for(sampled)(
+  'every right answer in %s still wins with extra reads, waits, and a corrected slip',
+  { tags: ['full'] },
+  ([file, text]) => {
+    const scenario = parseScenario(text, file);
+    const clients = ['alice', 'bob', 'carol'].filter((name) => text.includes(`name: ${name}`));
+    const [, slip] = SLIPS.find(([names]) => names.test(file))!;
+    const isTyped = clients.some((name) => name in slip[0]!);
+    for (const [index, beat] of scenario.document.beats!.entries()) {
+      if (beat.goal === undefined) continue;
+      expect(Object.keys(beat.goal).length).toBeLessThanOrEqual(3);
+      const typists = clients.filter((name) => beat.allow!.some((entry) => entry.startsWith(name)));
+      const reads = typists.flatMap((name) => READS.map((read) => [{ [name]: read }]));
+      const waits = (RACES.test(file) ? ['10ms'] : ['10ms', '1s', '5s']).map((wait) => [{ wait }]);
+      const extra = fc.noBias(
+        fc.oneof(...[reads, waits, [isTyped ? slip : []]].filter((each) => each.length > 0).map((each) => fc.constantFrom<Lines>(...each))),
+      );
+      const answers = [beat.do, ...Object.values(beat.right!)]
+        .map(toScriptLineList)
+        .flatMap((lines) =>
+          fc
+            .sample(fc.tuple(...lines.map(() => extra)), repeats(3, 1))
+            .map((extras, round) => [...(round === 0 ? slip : []), ...lines.flatMap((line, i) => [...extras[i]!, asReader(line)])]),
         );
-        const answers = [beat.do, ...Object.values(beat.right!)]
-          .map(toScriptLineList)
-          .flatMap((lines) =>
-            fc
-              .sample(fc.tuple(...lines.map(() => extra)), repeats(3, 1))
-              .map((extras, round) => [...(round === 0 ? slip : []), ...lines.flatMap((line, i) => [...extras[i]!, asReader(line)])]),
-          );
-        const actions = answers.flat().flatMap((line) => Object.entries(line));
-        expect(actions.filter(([verb, value]) => !isActionAllowed([...beat.allow!, 'wait', 'until'], clients, verb, value))).toEqual([]);
-        const results = checkAnswers(scenario, index, answers);
-        expect(results.length).toBeGreaterThan(1);
-        expect(results.filter(({ outcome }) => outcome !== 'accepted').map(({ name, why }) => `${why} ${name}`)).toEqual([]);
-      }
-    },
-  );
-});
+      const actions = answers.flat().flatMap((line) => Object.entries(line));
+      expect(actions.filter(([verb, value]) => !isActionAllowed([...beat.allow!, 'wait', 'until'], clients, verb, value))).toEqual([]);
+      const results = checkAnswers(scenario, index, answers);
+      expect(results.length).toBeGreaterThan(1);
+      expect(results.filter(({ outcome }) => outcome !== 'accepted').map(({ name, why }) => `${why} ${name}`)).toEqual([]);
+    }
+  },
+);
 
 const FIRST_WAITS = ['5s', '10ms', '1s', '2s', '3s', '10s'];
 

@@ -4,8 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { zablab } from '../support/command-line.ts';
 import { runText } from '../support/run-text.ts';
-import { inFullRun, sampleOf } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
+import { IS_FULL_RUN, sampleOf } from '../support/sample.ts';
 
 const CLIENT = 'clients: [{ name: app, servers: s1 }]';
 const isolateLeader = (lasts: string) => ['until: app is connected', `{ isolate: leader, for: ${lasts} }`, 'wait: 30s'];
@@ -81,17 +80,13 @@ test('the terminal prints the line under the verdict, and JSON has it', async ()
   expect(JSON.parse((await zablab(['run', '-', '--json'], { stdin })).out).timingCaveat).toContain('timing: realistic');
 });
 
-test(
-  'an experiment prints the line once under its answer, unless it compares the timings',
-  longBecause('it starts the command, and the command starts workers'),
-  () => {
-    const text = `name: Lossy\nseeds: 1..2\n${CLIENT}\nscript: [${[LOSS, ...TRAFFIC].join(', ')}]`;
-    // Its workers need the built command.
-    const print = (input: string, flag: string): string =>
-      spawnSync(process.execPath, ['src/cli/zablab.mjs', 'run', '-', flag], { input, encoding: 'utf8' }).stdout;
+test('an experiment prints the line once under its answer, unless it compares the timings', () => {
+  const text = `name: Lossy\nseeds: 1..2\n${CLIENT}\nscript: [${[LOSS, ...TRAFFIC].join(', ')}]`;
+  // Its workers need the built command.
+  const print = (input: string, flag: string): string =>
+    spawnSync(process.execPath, ['src/cli/zablab.mjs', 'run', '-', flag], { input, encoding: 'utf8' }).stdout;
 
-    expect(print(text, '--quiet').match(/^Simple timing leaves out/gm)).toHaveLength(1);
-    inFullRun(() => expect(JSON.parse(print(text, '--json')).runs[1].timingCaveat).toContain('latencies under loss'));
-    expect(print(`${text}\nvary: { how: [simple, realistic] }\ntiming: $how`, '--quiet')).toMatch(/^Lossy\n.*\n$/);
-  },
-);
+  expect(print(text, '--quiet').match(/^Simple timing leaves out/gm)).toHaveLength(1);
+  if (IS_FULL_RUN) expect(JSON.parse(print(text, '--json')).runs[1].timingCaveat).toContain('latencies under loss');
+  expect(print(`${text}\nvary: { how: [simple, realistic] }\ntiming: $how`, '--quiet')).toMatch(/^Lossy\n.*\n$/);
+});

@@ -11,7 +11,7 @@ import { nodeAt } from '../../src/zookeeper/server/tree/data-tree.ts';
 import type { Znode } from '../../src/zookeeper/server/tree/znode.ts';
 import { FAULTY_HEAD, generateFaultyScript } from '../support/faulty-scripts.ts';
 import { runText } from '../support/run-text.ts';
-import { inFullRun, repeats } from '../support/sample.ts';
+import { repeats } from '../support/sample.ts';
 
 const SCOPE = { bindings: [], oldEpoch: null };
 const FORMS: Readonly<Record<string, (at: (path: string) => Znode | null) => boolean>> = {
@@ -52,27 +52,25 @@ function evaluateIndependently(ensemble: Ensemble) {
   });
 }
 
-inFullRun(() => {
-  test('conditions agree with an independent evaluator throughout runs with faults', () => {
-    const seen = new Set<string>();
+test('conditions agree with an independent evaluator throughout runs with faults', { tags: ['full'] }, () => {
+  const seen = new Set<string>();
 
-    for (let seed = 1; seed <= repeats(60, 8); seed++) {
-      runText(FAULTY_HEAD, generateFaultyScript(seed), {}, (ensemble) => {
-        if (ensemble.world.record.notes.length === 0) return;
-        const actual = CASES.map(({ parsed }) =>
-          [
-            readCondition(ensemble, parsed, SCOPE),
-            readCondition(ensemble, parsed, SCOPE, 'served'),
-            conditionHolds(ensemble, parsed, SCOPE),
-          ].join(' '),
-        );
-        expect(actual.join('\n'), `seed ${seed}`).toBe(evaluateIndependently(ensemble).join('\n'));
-        for (const each of actual) seen.add(each);
-      });
-    }
+  for (let seed = 1; seed <= repeats(60, 8); seed++) {
+    runText(FAULTY_HEAD, generateFaultyScript(seed), {}, (ensemble) => {
+      if (ensemble.world.record.notes.length === 0) return;
+      const actual = CASES.map(({ parsed }) =>
+        [
+          readCondition(ensemble, parsed, SCOPE),
+          readCondition(ensemble, parsed, SCOPE, 'served'),
+          conditionHolds(ensemble, parsed, SCOPE),
+        ].join(' '),
+      );
+      expect(actual.join('\n'), `seed ${seed}`).toBe(evaluateIndependently(ensemble).join('\n'));
+      for (const each of actual) seen.add(each);
+    });
+  }
 
-    expect([...seen]).toEqual(expect.arrayContaining(['unreadable true false', 'unreadable false false', 'unreadable unreadable true']));
-  });
+  expect([...seen]).toEqual(expect.arrayContaining(['unreadable true false', 'unreadable false false', 'unreadable unreadable true']));
 });
 
 test.for([

@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest';
 import { optionsWithoutBugs } from '../../src/explain/divergence/first-difference.ts';
 import { everyNth } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
 import { scenariosIn, verdictOf } from './support.ts';
 
 const BUGS = scenariosIn('bugs');
 
-test("each bug's scenario breaks the pinned condition", longBecause("it plays every bug's scenario"), async () => {
+test("each bug's scenario breaks the pinned condition", async () => {
   const lines = BUGS.map(([name, scenario]) => {
     const { status, violation, reason } = verdictOf(scenario);
     return `${name.padEnd(34)}${violation?.kind ?? reason ?? status}\n`;

@@ -2,10 +2,10 @@
 
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import type { Reporter, TestModule } from 'vitest/node';
-import { calibratedScale, describeCosts, listLongTests, recordCosts, type MeasuredFile } from './costs.ts';
+import { calibratedScale, describeCosts, listLongestTests, recordCosts, type MeasuredFile } from './costs.ts';
 import { MEASURES_CHILDREN } from './cpu-time.ts';
 import { readDurations, SAVES_DURATIONS, writeDurations } from './durations.ts';
-import { IS_FULL_RUN } from './sample.ts';
+import { IS_FULL_RUN, isLeftToFullRun } from './sample.ts';
 import { isSkippedExtra } from './suites.ts';
 
 export class CostReporter implements Reporter {
@@ -18,16 +18,16 @@ export class CostReporter implements Reporter {
   }
 }
 
-/** Whether every test of the file passed, apart from the suites that even CI skips. A missing tool or a filter such as `-t` leaves out others. */
+/** Whether every test of the file passed, apart from those that even CI skips. A missing tool or a filter such as `-t` leaves out others. */
 export function ranWhole(module: TestModule): boolean {
   const tests = [...module.children.allTests()];
-  return module.ok() && tests.every((test) => test.result().state === 'passed' || isSkippedExtra(test.fullName));
+  return module.ok() && tests.every((test) => test.result().state === 'passed' || isLeftToFullRun(test) || isSkippedExtra(test.fullName));
 }
 
 function measurementOf(module: TestModule): MeasuredFile {
   const tests = [...module.children.allTests('passed')].map((test) => {
-    const { cpuSeconds = 0, longBecause } = test.meta();
-    return { name: test.fullName, cpuSeconds, hasReason: longBecause !== undefined };
+    const { cpuSeconds = 0 } = test.meta();
+    return { name: test.fullName, cpuSeconds };
   });
   const { cpuSeconds = 0 } = module.meta();
   return { path: module.relativeModuleId, cpuSeconds, wallSeconds: module.diagnostic().duration / 1000, tests };
@@ -46,6 +46,6 @@ function save(modules: readonly TestModule[], files: readonly MeasuredFile[]): s
   writeFileSync('test-results/costs.json', `${JSON.stringify({ calibrations, files }, null, 1)}\n`);
   return [
     `Saved ${files.length} entries in test/support/durations.json. Each test's CPU time on this machine is in test-results/costs.json.`,
-    ...listLongTests(files, calibratedScale(calibrations)),
+    ...listLongestTests(files, calibratedScale(calibrations)),
   ];
 }

@@ -12,20 +12,14 @@ const measured = (path: string, cpuSeconds: number, more: Partial<MeasuredFile> 
   ...more,
 });
 
-test.for([0.2, 1, 5])('a machine that takes %d times as long names the same files and tests', (factor) => {
+test.for([0.2, 1, 5])('a machine that takes %d times as long names the same files', (factor) => {
   const usual = PATHS.map((path) => measured(path, 10 * factor));
   expect(describeCosts(DURATIONS, usual)).toEqual([]);
 
-  const tests = [
-    { name: 'short', cpuSeconds: 2 * factor, hasReason: false },
-    { name: 'long', cpuSeconds: 4 * factor, hasReason: false },
-    { name: 'excused', cpuSeconds: 9 * factor, hasReason: true },
-  ];
-  const changed = [measured(PATHS[0]!, 26 * factor), measured(PATHS[1]!, 24 * factor, { tests }), measured('test/new.test.ts', 0)];
+  const changed = [measured(PATHS[0]!, 26 * factor), measured(PATHS[1]!, 24 * factor), measured('test/new.test.ts', 0)];
   expect(describeCosts(DURATIONS, [...changed, ...usual.slice(2)]).slice(1)).toEqual([
     '  test/new.test.ts has no recorded cost',
     '  test/0.slow.test.ts took 26 s, but its record is 10 s',
-    '  test/1.slow.test.ts > long took 4 s, and gives no reason',
   ]);
 });
 

@@ -1,12 +1,10 @@
 // Compares what a run of the tests cost with the record, or turns it into a new record.
 
 import { costOf, type Duration, type Durations } from './durations.ts';
-import { LONG_TEST_SECONDS } from './long-test.ts';
 
 export interface MeasuredTest {
   readonly name: string;
   readonly cpuSeconds: number;
-  readonly hasReason: boolean;
 }
 
 /** A file whose tests all passed. */
@@ -22,15 +20,15 @@ export const REFERENCE_CALIBRATION_SECONDS = 0.035;
 
 /** A shorter run spends too much of its time on loading and compiling to be compared with the record. */
 const COMPARED_FILES_MIN = 50;
-const LONG_TESTS_NAMED = 10;
+const LONGEST_TESTS_NAMED = 10;
 
-/** Returns the lines that name new files, files that have outgrown their record, and long tests without a reason. */
+/** Returns the lines that name new files, and files that have outgrown their record. */
 export function describeCosts(durations: Durations, files: readonly MeasuredFile[]): string[] {
   const unrecorded = files.filter(({ path }) => !(path in durations)).map(({ path }) => `${path} has no recorded cost`);
   const recorded = files.filter(({ path }) => path in durations);
   const scale = recorded.length < COMPARED_FILES_MIN ? null : findScale(durations, recorded);
 
-  const lines = [...unrecorded, ...(scale === null ? [] : [...listOutgrown(durations, recorded, scale), ...listLongTests(files, scale)])];
+  const lines = [...unrecorded, ...(scale === null ? [] : listOutgrown(durations, recorded, scale))];
   if (lines.length === 0) return [];
   return [
     'Costs to look at, in CPU seconds of the reference machine (see "What a test may cost" in docs/contributing.md):',
@@ -79,18 +77,13 @@ function listOutgrown(durations: Durations, files: readonly MeasuredFile[], scal
   });
 }
 
-export function listLongTests(files: readonly MeasuredFile[], scale: number): string[] {
-  const long = files
-    .flatMap(({ path, tests }) => tests.map((test) => ({ ...test, path, seconds: test.cpuSeconds * scale })))
-    .filter(({ seconds, hasReason }) => seconds > LONG_TEST_SECONDS && !hasReason)
-    .toSorted((a, b) => b.seconds - a.seconds);
-
-  const named = long
-    .slice(0, LONG_TESTS_NAMED)
-    .map(({ path, name, seconds }) => `${path} > ${name} took ${Math.round(seconds)} s, and gives no reason`);
-  return long.length > named.length
-    ? [...named, `${long.length - named.length} more took over ${LONG_TEST_SECONDS} s without a reason`]
-    : named;
+export function listLongestTests(files: readonly MeasuredFile[], scale: number): string[] {
+  return files
+    .flatMap(({ path, tests }) => tests.map(({ name, cpuSeconds }) => ({ path, name, seconds: Math.round(cpuSeconds * scale) })))
+    .filter(({ seconds }) => seconds > 0)
+    .toSorted((a, b) => b.seconds - a.seconds)
+    .slice(0, LONGEST_TESTS_NAMED)
+    .map(({ path, name, seconds }) => `${path} > ${name} took ${seconds} s`);
 }
 
 function median(values: readonly number[]): number {

@@ -11,7 +11,7 @@ describe.skip('not run: java (install a JDK)', () => test('runs', () => {}));`;
 const FAILING = `test('subtracts', () => { console.log('a clue'); expect(2 - 1).toBe(3); });
 test('divides', () => {});`;
 
-function outputOf(mode: string, files: Record<string, string>): string {
+function outputOf(mode: string, files: Record<string, string>, variables = {}): string {
   const root = newFolder();
   mkdirSync(join(root, 'test/support'), { recursive: true });
   writeFileSync(join(root, 'test/support/durations.json'), '{ "test/good.test.js": { "cpu": 0 } }');
@@ -20,13 +20,13 @@ function outputOf(mode: string, files: Record<string, string>): string {
   writeFileSync(
     join(root, 'vitest.config.mjs'),
     `import config from ${JSON.stringify(resolve('vitest.config.ts'))};
-export default (env) => ({ test: { globals: true, reporters: config(env).test.reporters } });`,
+export default (env) => ({ test: { globals: true, tags: config(env).test.projects[0].test.tags, reporters: config(env).test.reporters } });`,
   );
   for (const [name, code] of Object.entries(files)) writeFileSync(join(root, 'test', name), code);
 
   const words = [resolve('node_modules/vitest/vitest.mjs'), 'run', '--mode', mode];
   const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith('ZABLAB'));
-  const env = { ...Object.fromEntries(inherited), NO_COLOR: '1' };
+  const env = { ...Object.fromEntries(inherited), NO_COLOR: '1', ...variables };
   const { stdout, stderr } = spawnSync(process.execPath, words, { cwd: root, encoding: 'utf8', env });
   return stdout + stderr;
 }
@@ -37,6 +37,18 @@ test('the quick tier shows a failure with its logs, what was skipped, and nothin
     expect(output).toContain(shown);
   }
   expect(output).not.toMatch(/good\.test|chatter|✓/);
+});
+
+test('a test with the tag "full" is skipped and counted, except in the full run', () => {
+  const files = { 'good.test.js': "test('adds', () => {}); test.for([1, 2])('multiplies by %i', { tags: ['full'] }, () => {});" };
+
+  const inCi = outputOf('slow', files);
+  expect(inCi).toContain('Skipped for their tag "full": 2 ');
+  expect(inCi).toContain('1 passed, 0 failed, 2 skipped\n');
+
+  const inFull = outputOf('slow', files, { ZABLAB_ALL_SEEDS: '1' });
+  expect(inFull).not.toContain('Skipped');
+  expect(inFull).toContain('3 passed, 0 failed\n');
 });
 
 test('the long tiers name each file as it ends, and a file that has no recorded cost', () => {

@@ -9,7 +9,6 @@ declare module 'vitest' {
   interface TaskMeta {
     cpuSeconds?: number;
     calibrationSeconds?: number;
-    longBecause?: string;
   }
 }
 

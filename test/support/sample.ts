@@ -16,7 +16,7 @@ export const everyNth = <T>(cases: readonly T[], n: number, offset = 0): T[] => 
 export const sampleWhere = <T>(cases: readonly T[], isKept: (each: T, index: number) => boolean): T[] =>
   cases.filter((each, i) => IS_FULL_RUN || isKept(each, i));
 
-/** Defines tests, or makes assertions, that only the full run has. A file must keep at least one test outside of it. */
-export function inFullRun(body: () => void): void {
-  if (IS_FULL_RUN) body();
-}
+/** Only the full run executes a test that has `{ tags: ['full'] }`. Every other run skips it, and counts it in its summary. */
+export const FULL_TAG = { name: 'full', description: 'left to `npm run test:all`', skip: !IS_FULL_RUN };
+
+export const isLeftToFullRun = (test: { readonly tags: readonly string[] }): boolean => FULL_TAG.skip && test.tags.includes(FULL_TAG.name);

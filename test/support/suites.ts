@@ -11,7 +11,7 @@ export const notRun = 'not run';
 
 const BROWSERS: readonly string[] = ['browser', 'webkit', 'firefox'];
 
-/** Defines a suite that is skipped without its tool. No other code may skip tests. `body` is called only when the tool was found. */
+/** Defines a suite that is skipped without its tool. The tag `full` is the only other way to skip a test. `body` is called only when the tool was found. */
 export function suite<T>(name: string, tool: Tool<T>, body: (found: T) => void): void {
   if ('found' in tool) {
     // Third-party servers and clients have timing of their own, so their tests get a second try, which the end of the run reports. A browser test gets

@@ -1,6 +1,7 @@
-// Prints the end of a test run: the slowest files, the skipped suites, the retried tests, the tiers left out, and one plain line of counts for log readers.
+// Prints the end of a test run: the slowest files, the skipped suites, the retried tests, the tests and tiers left out, and one plain line of counts for log readers.
 
 import type { Reporter, SerializedError, TestModule } from 'vitest/node';
+import { isLeftToFullRun } from './sample.ts';
 import { notRun } from './suites.ts';
 import { leftOutLines, type Tier } from './tiers.ts';
 
@@ -28,6 +29,7 @@ export class SummaryReporter implements Reporter {
       ...slowest(modules, isQuick ? SLOWEST_SHOWN.quick : SLOWEST_SHOWN.long),
       ...suitesNotRun(modules),
       ...secondTries(modules),
+      ...testsLeftToFullRun(modules),
       ...leftOutLines(this.#tiers),
       closingLine(countsOf(modules, errors)),
     ];
@@ -46,6 +48,11 @@ function slowest(modules: readonly TestModule[], count: number): string[] {
 function suitesNotRun(modules: readonly TestModule[]): string[] {
   const names = modules.flatMap((module) => [...module.children.allSuites()].map((suite) => suite.name));
   return names.filter((name) => name.startsWith(notRun));
+}
+
+function testsLeftToFullRun(modules: readonly TestModule[]): string[] {
+  const count = modules.flatMap((module) => [...module.children.allTests()]).filter(isLeftToFullRun).length;
+  return count === 0 ? [] : [`Skipped for their tag "full": ${count} (\`npm run test:all\` runs them, and more cases of the others)`];
 }
 
 function secondTries(modules: readonly TestModule[]): string[] {

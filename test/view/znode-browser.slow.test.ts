@@ -17,7 +17,6 @@ import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { describeZnode, findWriteEvent, searchZnodes, writeEditCommand } from '../../web/worker/znode.ts';
 import { scenarioText, sessionAt, treeOf } from '../web/moment.ts';
 import { repeats } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
 import { largeTree } from './large-tree.ts';
 import { sessionOf } from './partitioned.ts';
 
@@ -188,7 +187,7 @@ test('an edit keeps its bytes when saved clicks are replayed', () => {
   expect(JSON.stringify({ kafka1: writeEditCommand(shared, '/admin', 'set').text })).toBe(line);
 });
 
-test('a value of 1 MB is cut until all of it is asked for, and binary data is in hex', longBecause('it writes a value of 1 MB'), () => {
+test('a value of 1 MB is cut until all of it is asked for, and binary data is in hex', () => {
   const session = openAt(KAFKA, 5);
   send(session, { kafka1: 'set /admin x', size: '1000000B' });
   send(session, { kafka1: 'set -b /config /wAQ' });
@@ -200,18 +199,13 @@ test('a value of 1 MB is cut until all of it is asked for, and binary data is in
   expect(describeZnode(session, '/config', false).values[0]).toMatchObject({ isBinary: true, pieces: [{ text: 'ff 00 10' }] });
 });
 
-test(
-  'among 10,000 children, a frame finds the stale one without going through the tree',
-  longBecause('it builds a tree of 10,000 znodes'),
-  () => {
-    const session = openAt(largeTree(10), 6);
-    expect(searchZnodes(session, { node: -1, text: 'd0/', selected: null }).count).toBe(10_000);
+test('among 10,000 children, a frame finds the stale one without going through the tree', () => {
+  const session = openAt(largeTree(10), 6);
+  expect(searchZnodes(session, { node: -1, text: 'd0/', selected: null }).count).toBe(10_000);
 
-    const { world, servers } = session.cursor.ensemble;
-    for (const chunk of servers.flatMap(({ refs }) => refs.chunks))
-      Object.assign(world.parts.values[chunk]!, { forEach: null, keys: null });
-    const { rows } = treeOf(session, -1);
-    expect(rows.map(({ key }) => key)).toContain('/d0/n2-77');
-    expect(rows.filter(({ parent }) => parent === '/d0').reduce((sum, { folded }) => sum + (folded || 1), 0)).toBe(10_000);
-  },
-);
+  const { world, servers } = session.cursor.ensemble;
+  for (const chunk of servers.flatMap(({ refs }) => refs.chunks)) Object.assign(world.parts.values[chunk]!, { forEach: null, keys: null });
+  const { rows } = treeOf(session, -1);
+  expect(rows.map(({ key }) => key)).toContain('/d0/n2-77');
+  expect(rows.filter(({ parent }) => parent === '/d0').reduce((sum, { folded }) => sum + (folded || 1), 0)).toBe(10_000);
+});

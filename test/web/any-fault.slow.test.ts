@@ -12,7 +12,6 @@ import { statusCaptions } from '../../web/text/captions.ts';
 import { headlineText, listRemarks } from '../../web/text/fault-result.ts';
 import { branchInfo, clicksOf, describeLastAction } from '../../web/worker/branches.ts';
 import { frameAt } from '../../web/worker/frame.ts';
-import { longBecause } from '../support/long-test.ts';
 import { resultCauses } from './why.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { writeTest } from '../../web/worker/saved-run/saved-test.ts';
@@ -28,7 +27,6 @@ import { everyNth, repeats } from '../support/sample.ts';
 
 const PAIRS = repeats(8, 1);
 const HOLDS_MAX = 12;
-const LONG = longBecause('it plays each fault until its card appears');
 
 const cardOf = (session: Session): FaultResult => activeBranch(session).eventLog.live.faults.results.at(-1)!;
 const whyOf = (session: Session): string[] =>
@@ -85,7 +83,7 @@ async function checkCard(label: string, session: Session): Promise<void> {
   }
 }
 
-test('each fault in the menus has a card that the link, the download, and the saved test agree with', LONG, async () => {
+test('each fault in the menus has a card that the link, the download, and the saved test agree with', async () => {
   const cards: string[] = [];
   const faults = listMenuFaults();
   const replayed = everyNth(faults, 20, 1).map(({ label }) => label);
@@ -97,7 +95,7 @@ test('each fault in the menus has a card that the link, the download, and the sa
   await expect(`${cards.join('\n')}\n`).toMatchFileSnapshot('menu-fault-cards.txt');
 });
 
-test('so does each fault of a message, a site, the membership, and a lone server', LONG, async () => {
+test('so does each fault of a message, a site, the membership, and a lone server', async () => {
   const cards: string[] = [];
   const check = async (label: string, lines: readonly object[], session: Session): Promise<void> => {
     playToCard(lines, session);

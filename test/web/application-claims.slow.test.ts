@@ -21,7 +21,6 @@ import { chooseBranch } from '../../web/worker/branches.ts';
 import { compareWith } from '../../web/worker/compare.ts';
 import { writeTest } from '../../web/worker/saved-run/saved-test.ts';
 import { everyNth, sampleWhere } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
 import { askWhy } from './why.ts';
 import { clientMenu } from '../../web/panes/ensemble/menus.ts';
 import { flatten } from './menu-faults.ts';
@@ -99,21 +98,17 @@ function checkClaims(session: Session): void {
 
 // In CI, application-story.slow.test.ts tries other applications.
 describe.for(sampleWhere(APPS, (name) => name === 'master-failover' || name === 'shard-assignment'))('%s', (name) => {
-  test(
-    'each thing to try has true captions and a true card',
-    longBecause('it plays the application once for each of its buttons'),
-    async () => {
-      const outlines = runInfo(play(appText(name))).tries.map(({ text, lines }) => {
-        const session = play(appText(name), 8, ...lines.map(({ verb, value }) => ({ [verb]: value })), 26);
-        const [card, state] = [resultText(session), statusCaptions(frameAt(session, NOTHING))[0].text];
-        const { run, simulation } = activeBranch(session);
-        expect(listWarnings(run, simulation, true).filter(({ kind }) => kind === 'no-samples')).toEqual([]);
-        checkClaims(session);
-        return [text, ...holds(session, 8), `Card: ${card}`, `Then: ${state}`].join('\n  ');
-      });
-      await expect(`${outlines.join('\n')}\n`).toMatchFileSnapshot(`application-captions/${name}.txt`);
-    },
-  );
+  test('each thing to try has true captions and a true card', async () => {
+    const outlines = runInfo(play(appText(name))).tries.map(({ text, lines }) => {
+      const session = play(appText(name), 8, ...lines.map(({ verb, value }) => ({ [verb]: value })), 26);
+      const [card, state] = [resultText(session), statusCaptions(frameAt(session, NOTHING))[0].text];
+      const { run, simulation } = activeBranch(session);
+      expect(listWarnings(run, simulation, true).filter(({ kind }) => kind === 'no-samples')).toEqual([]);
+      checkClaims(session);
+      return [text, ...holds(session, 8), `Card: ${card}`, `Then: ${state}`].join('\n  ');
+    });
+    await expect(`${outlines.join('\n')}\n`).toMatchFileSnapshot(`application-captions/${name}.txt`);
+  });
 });
 
 const RANDOM_RUNS = APPS.flatMap((name) => [1, 3].map((seed) => [name, seed] as const));

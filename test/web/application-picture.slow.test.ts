@@ -10,7 +10,6 @@ import { activeBranch, goTo, type Session } from '../../web/worker/session.ts';
 import { scenarioWith } from '../programs/run-program.ts';
 import { NOTHING } from './moment.ts';
 import { appText, cardOf, CROWD, pictureOf, play, playOn, tiesOf } from './play-application.ts';
-import { longBecause } from '../support/long-test.ts';
 
 const FREEZE = ['SendThread', 'EventThread'].map((thread) => ({ stall: { server: 'master1', thread, for: '12s' } }));
 
@@ -124,21 +123,17 @@ test('watches on the root and on missing znodes have rows', () => {
   expect(tiesOf(session, 'w')[0]?.rows).toHaveLength(3);
 });
 
-test(
-  'twenty processes and 500 znodes fold, except for a victim and the current step',
-  longBecause('the picture folds only with many processes and znodes'),
-  () => {
-    const session = play(CROWD, 4, { kill: 'w17' }, 4.5);
-    expect(pictureOf(session).cards.map(({ names }) => names.length)).toEqual([1, 1, 1, 1, 1, 15]);
-    expect(pictureOf(session).znodes).toHaveLength(12);
-    expect(rowsOf(session)).toEqual(expect.arrayContaining(['17 more under /members', '478 more under /jobs']));
-    expect(tiesOf(session, 'w17')).toMatchObject([{ session: 'silent', rows: ['/members/w17'] }]);
+test('twenty processes and 500 znodes fold, except for a victim and the current step', () => {
+  const session = play(CROWD, 4, { kill: 'w17' }, 4.5);
+  expect(pictureOf(session).cards.map(({ names }) => names.length)).toEqual([1, 1, 1, 1, 1, 15]);
+  expect(pictureOf(session).znodes).toHaveLength(12);
+  expect(rowsOf(session)).toEqual(expect.arrayContaining(['17 more under /members', '478 more under /jobs']));
+  expect(tiesOf(session, 'w17')).toMatchObject([{ session: 'silent', rows: ['/members/w17'] }]);
 
-    const arrows = stepPictures(playOn(session, 12), 0).flatMap(({ ties }) => ties.filter((tie) => tie.kind === 'step'));
-    expect(arrows).not.toEqual([]);
-    expect(arrows.filter(({ members, rows, paths }) => members !== null || rows[0] !== paths[0])).toEqual([]);
-  },
-);
+  const arrows = stepPictures(playOn(session, 12), 0).flatMap(({ ties }) => ties.filter((tie) => tie.kind === 'step'));
+  expect(arrows).not.toEqual([]);
+  expect(arrows.filter(({ members, rows, paths }) => members !== null || rows[0] !== paths[0])).toEqual([]);
+});
 
 test.for([
   [FREEZE, ['Unfreeze master1']],

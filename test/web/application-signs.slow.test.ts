@@ -14,7 +14,6 @@ import { frameAt } from '../../web/worker/frame.ts';
 import { activeBranch, goTo, type Session } from '../../web/worker/session.ts';
 import { scenarioWith } from '../programs/run-program.ts';
 import { repeats, sampleWhere } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
 import { NOTHING } from './moment.ts';
 import { APPS, appText, CROWD, ownershipsOf, pictureOf, play, playOn } from './play-application.ts';
 
@@ -122,7 +121,6 @@ function listRuns(...sampled: string[]): (readonly [name: string, seed: number])
 
 test.for(listRuns('master-failover', 'churn'))(
   'in %s, rows and lines match the world, seats stay, and the repairs settle the picture (seed %i)',
-  longBecause('it compares the picture with the world at dozens of moments'),
   ([name, seed]) => {
     const { below, pick } = makeDraws(`${name} ${seed}`);
     const session = play(textOf(name), 3 + below(3000) / 1000);

@@ -17,7 +17,6 @@ import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, eventCount, forkBranchAt, type Session } from '../../web/worker/session.ts';
 import { scenarioWith } from '../programs/run-program.ts';
 import { everyNth, sampleWhere } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
 import { APPS, appText, play } from './play-application.ts';
 import { readStory } from './application-story.ts';
 import { NOTHING } from './moment.ts';
@@ -27,7 +26,7 @@ const WORK_QUEUE = readScenarioWithPrograms('docs/labs/05-fix-a-work-queue/publi
 
 // In CI, application-claims.slow.test.ts tries other applications.
 describe.for(sampleWhere(APPS, (name) => name === 'service-registry' || name === 'lock'))('%s', (name) => {
-  test('Story tells the start, one routine round, and each thing to try', longBecause('it plays each thing to try'), async () => {
+  test('Story tells the start, one routine round, and each thing to try', async () => {
     const calm = play(appText(name), 12);
     const stories = runInfo(calm).tries.map(({ text, lines }) => {
       const session = play(appText(name), 5, ...lines.map(({ verb, value }) => ({ [verb]: value })), 22);
@@ -38,7 +37,7 @@ describe.for(sampleWhere(APPS, (name) => name === 'service-registry' || name ===
   });
 });
 
-test('Story tells lab 5’s work queue', longBecause('the queue’s programs are busy for 12 simulated seconds'), async () => {
+test('Story tells lab 5’s work queue', async () => {
   await expect(`${readStory(play(WORK_QUEUE, 12)).join('\n')}\n`).toMatchFileSnapshot('application-stories/work-queue.txt');
 });
 

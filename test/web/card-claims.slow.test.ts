@@ -13,7 +13,6 @@ import { forkBranchAt, activeBranch, cursorEvent, extendBranch, type Session } f
 import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { repeats, sampleWhere } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
 import { NOTHING, scenarioText } from './moment.ts';
 
 interface Claim {
@@ -163,7 +162,7 @@ test('a stopped server’s card shows what it would load, even if that’s uncom
   expect(wordsOf(claims)).toEqual(expect.arrayContaining(['first', 'stray']));
 });
 
-test('with bugs, the picture claims only what’s true', longBecause('it plays a run for each of seven bugs'), () => {
+test('with bugs, the picture claims only what’s true', () => {
   // With seed 2, both the old leader and the others have written something.
   const claims = BUGS.flatMap((bug) =>
     claimsOfRuns(

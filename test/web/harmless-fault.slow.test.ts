@@ -3,7 +3,6 @@
 import { expect, test } from 'vitest';
 import type { CausalStep } from '../../src/view/causes/evidence.ts';
 import { allCauses, mainCauses } from '../../web/worker/causes.ts';
-import { longBecause } from '../support/long-test.ts';
 import { resultCauses } from './why.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { activeBranch, extendBranch } from '../../web/worker/session.ts';
@@ -45,25 +44,21 @@ async function explain(seed: number, extra: string) {
   return { explanations, course: course.join() };
 }
 
-test(
-  'in generated scenarios, a harmless fault is never blamed, and changes no explanation',
-  longBecause('it explains two runs, in the workbench and in the terminal'),
-  async () => {
-    let compared = 0;
-    for (let seed = 1; seed <= SEEDS; seed++) {
-      const harmless = HARMLESS[seed % HARMLESS.length]!.replace('S', `s${1 + (seed % 3)}`);
-      const plain = await explain(seed, 'say: Nothing');
-      const extra = await explain(seed, harmless);
-      const added = extra.explanations.filter((text) => !plain.explanations.includes(text));
-      expect.soft(added.join('\n'), `seed ${seed}`).not.toMatch(NAMES_HARMLESS);
-      // The fault may tip a race, such as which follower times out first.
-      if (plain.course !== extra.course) continue;
-      expect.soft(extra.explanations.map(withoutFigures), `seed ${seed}`).toEqual(plain.explanations.map(withoutFigures));
-      compared += 1;
-    }
-    expect(compared).toBeGreaterThan(SEEDS / 2);
-  },
-);
+test('in generated scenarios, a harmless fault is never blamed, and changes no explanation', async () => {
+  let compared = 0;
+  for (let seed = 1; seed <= SEEDS; seed++) {
+    const harmless = HARMLESS[seed % HARMLESS.length]!.replace('S', `s${1 + (seed % 3)}`);
+    const plain = await explain(seed, 'say: Nothing');
+    const extra = await explain(seed, harmless);
+    const added = extra.explanations.filter((text) => !plain.explanations.includes(text));
+    expect.soft(added.join('\n'), `seed ${seed}`).not.toMatch(NAMES_HARMLESS);
+    // The fault may tip a race, such as which follower times out first.
+    if (plain.course !== extra.course) continue;
+    expect.soft(extra.explanations.map(withoutFigures), `seed ${seed}`).toEqual(plain.explanations.map(withoutFigures));
+    compared += 1;
+  }
+  expect(compared).toBeGreaterThan(SEEDS / 2);
+});
 
 test.for([
   ['pause: a', 'link: { from: a, to: s1, latency: 777ms }'],

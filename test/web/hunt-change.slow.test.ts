@@ -19,8 +19,7 @@ import { findMisspelledFields } from '../../web/worker/jobs/misspelled-fields.ts
 import { loadSandboxIfNeeded } from '../../web/worker/load-sandbox.ts';
 import { readBuiltInScenario } from '../../src/cli/io/scenario-input.ts';
 import { zablab } from '../support/command-line.ts';
-import { everyNth, inFullRun, IS_FULL_RUN, repeats } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
+import { everyNth, IS_FULL_RUN, repeats } from '../support/sample.ts';
 
 async function settingsFor(source: string, servers: number | null = null): Promise<HuntSettings> {
   const { notes, change } = await checkChange({ source, servers });
@@ -94,7 +93,7 @@ function expectNoEarlyVote(repro: string): void {
 test('a commit with two acks loses a write, although the first violation is only a wrong state on three servers', async () => {
   const refined = refine(await settingsFor(IDEAS.at(-1)!.code), { knownSeed: 8, minimizes: IS_FULL_RUN });
   expect(refined).toMatchObject({ property: 'I-LOSS', brokenRule: 'I-CFG' });
-  inFullRun(() => expectNoEarlyVote(refined.repro));
+  if (IS_FULL_RUN) expectNoEarlyVote(refined.repro);
 });
 
 test('the explanation of that lost write leaves out a vote from before its candidate led', async () => {
@@ -108,11 +107,13 @@ test('a leftover request is no harm, so the search continues', async () => {
   expect(refine(await settingsFor(THREE_ACKS), { knownSeed: 8, most: 2 })).toMatchObject({ property: 'I-WORK', harmlessRuns: 2 });
 });
 
-inFullRun(() => {
-  test('a commit that needs three acks shows an outage, although the first violation is only a leftover request', async () => {
+test(
+  'a commit that needs three acks shows an outage, although the first violation is only a leftover request',
+  { tags: ['full'] },
+  async () => {
     expect(refine(await settingsFor(THREE_ACKS))).toMatchObject({ property: 'I-LIVE', brokenRule: 'I-WORK' });
-  });
-});
+  },
+);
 
 test("a resumed search doesn't count its runs twice", async () => {
   const settings = await settingsFor(IDEAS.at(-1)!.code, 4);
@@ -128,37 +129,29 @@ test("a server that forgets its promise can't restart, and Stop keeps that resul
   });
 });
 
-test(
-  'the page and the terminal explain the harm, and not the wrong state that comes before it',
-  longBecause('it explains two runs'),
-  async () => {
-    const source =
-      '// Half is enough.\nexport const containsQuorum = (sids, all) => 2 * all.filter((sid) => sids.includes(sid)).length >= all.length; \r\n\t\n';
-    const { repro, property, brokenRule } = refine(await settingsFor(source), { knownSeed: 8 });
-    const register = await prepareEmbeddedCode(repro, 'found');
-    const { violated, explained } = withoutCustomMutations(() => {
-      register();
-      const violations = runToEnd(openRun(parseScenario(repro, 'found'))).properties.flatMap(({ violation }) => violation ?? []);
-      return { violated: violations.toSorted((a, b) => a.event - b.event).map((each) => each.property), explained: explainFile(repro) };
-    });
-    expect([brokenRule, property, explained?.explanation.invariant.id]).toEqual(['I-CFG', 'I-LOSS', 'I-LOSS']);
-    expect(violated.indexOf('I-LOSS')).toBeGreaterThan(0);
+test('the page and the terminal explain the harm, and not the wrong state that comes before it', async () => {
+  const source =
+    '// Half is enough.\nexport const containsQuorum = (sids, all) => 2 * all.filter((sid) => sids.includes(sid)).length >= all.length; \r\n\t\n';
+  const { repro, property, brokenRule } = refine(await settingsFor(source), { knownSeed: 8 });
+  const register = await prepareEmbeddedCode(repro, 'found');
+  const { violated, explained } = withoutCustomMutations(() => {
+    register();
+    const violations = runToEnd(openRun(parseScenario(repro, 'found'))).properties.flatMap(({ violation }) => violation ?? []);
+    return { violated: violations.toSorted((a, b) => a.event - b.event).map((each) => each.property), explained: explainFile(repro) };
+  });
+  expect([brokenRule, property, explained?.explanation.invariant.id]).toEqual(['I-CFG', 'I-LOSS', 'I-LOSS']);
+  expect(violated.indexOf('I-LOSS')).toBeGreaterThan(0);
 
-    // The terminal also replays the run without each fault, so CI gives it one that's minimized.
-    const [stdin, rule] = IS_FULL_RUN ? [repro, 'containsQuorum'] : [TWO_ACKS_RUN, 'commits'];
-    const { out } = await zablab(['explain', '-'], { stdin });
-    expect(out).toMatch(new RegExp(`^Broken rule I-LOSS: [^]*^The change \\(my-change@\\w+\\) is:\\n {2}export const ${rule}`, 'm'));
-  },
-);
+  // The terminal also replays the run without each fault, so CI gives it one that's minimized.
+  const [stdin, rule] = IS_FULL_RUN ? [repro, 'containsQuorum'] : [TWO_ACKS_RUN, 'commits'];
+  const { out } = await zablab(['explain', '-'], { stdin });
+  expect(out).toMatch(new RegExp(`^Broken rule I-LOSS: [^]*^The change \\(my-change@\\w+\\) is:\\n {2}export const ${rule}`, 'm'));
+});
 
-test(
-  'a follower that misses a proposal is headlined as that, and not as an internal error',
-  longBecause("it explains a run that isn't minimized"),
-  async () => {
-    const { repro } = firstFind(await settingsFor('export const proposesToSyncing = false;'), 19);
-    expect(explainFile(repro)?.explanation.headline).toBe('A follower got a proposal out of order');
-  },
-);
+test('a follower that misses a proposal is headlined as that, and not as an internal error', async () => {
+  const { repro } = firstFind(await settingsFor('export const proposesToSyncing = false;'), 19);
+  expect(explainFile(repro)?.explanation.headline).toBe('A follower got a proposal out of order');
+});
 
 test('a write that its client saw early is not reported as lost when the same leader is elected again', async () => {
   const { mutations } = await settingsFor("export const leaderAppliesAt = 'proposal';");
@@ -231,7 +224,6 @@ test.for([
 
 test.for(['throw new Error("oh")', 'return 1', 'for (;;);', 'return Array(2 ** 32 - 1).includes(1)'])(
   'a rule that does `%s` fails at its line',
-  longBecause("a runaway rule has to reach the sandbox's real limit"),
   async (body) => {
     const settings = await settingsFor(`// A comment\nexport function commits() { ${body} }`);
     expect(runChunk({ settings, first: 1, last: 1 }, HOST).aborted).toMatchObject([{ line: 2 }]);

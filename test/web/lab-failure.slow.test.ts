@@ -22,7 +22,6 @@ import { solutionOf } from '../lab/solutions.ts';
 import { edited } from '../lab/log/edits.ts';
 import { FIXES, STARTER } from '../lab/repair/fixes.ts';
 import { sampleWhere } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
 
 function starterTask(id: string): LabTask {
   const lab = requireLab(id, 'test');
@@ -44,16 +43,12 @@ test.for(sampleWhere(['vote', 'order', 'sync', 'lock', 'repair'], (id) => id ===
   },
 );
 
-test(
-  "lab 5's picture shows the order that was booked twice, and no other one first",
-  longBecause('it grades lab 5 up to its first failure'),
-  async () => {
-    const source = edited(STARTER, [FIXES[0], FIXES[1], [FIXES[2][0], "zk.create('/queue/' + order, order).catch(ignore('NODEEXISTS'))"]]);
-    const { scenario, event } = (await previewGrade({ ...starterTask('repair'), source }))!;
-    const { stage } = pictureMoment(scenario!, event!, () => expect.unreachable());
-    expect(JSON.stringify(stage.application?.znodes)).toContain('/queue/order-3');
-  },
-);
+test("lab 5's picture shows the order that was booked twice, and no other one first", async () => {
+  const source = edited(STARTER, [FIXES[0], FIXES[1], [FIXES[2][0], "zk.create('/queue/' + order, order).catch(ignore('NODEEXISTS'))"]]);
+  const { scenario, event } = (await previewGrade({ ...starterTask('repair'), source }))!;
+  const { stage } = pictureMoment(scenario!, event!, () => expect.unreachable());
+  expect(JSON.stringify(stage.application?.znodes)).toContain('/queue/order-3');
+});
 
 test("correct code and a file that doesn't load have no early failure", async () => {
   for (const source of [solutionOf('order'), 'const']) expect(await previewGrade({ ...starterTask('order'), source })).toBeNull();

@@ -16,7 +16,6 @@ import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { playStep } from './lesson-player.ts';
 import { click, flatten, openAtFault } from './menu-faults.ts';
 import { NOTHING, scenarioText } from './moment.ts';
-import { longBecause } from '../support/long-test.ts';
 
 const FRAME_MS = 1000 / 60;
 
@@ -42,20 +41,16 @@ function watchStep(session: Session, begun: readonly number[]): number {
   return now / 1000;
 }
 
-test(
-  "a step that draws only clients doesn't wait for the servers' messages",
-  longBecause('it watches six steps of a lesson, frame by frame'),
-  () => {
-    const session = openSession({ text: scenarioText('lessons/three-more-recipes'), file: 'lesson.yaml' });
-    const begun: number[] = [];
-    const seconds: number[] = [];
-    for (const beat of activeBranch(session).run.scenario.document.beats!.slice(0, 6)) {
-      // The step's lines are played while it's watched.
-      playStep(session, { ...beat, do: [] }, begun, () => void seconds.push(watchStep(session, begun)));
-    }
-    expect(Math.max(...seconds)).toBeLessThan(12);
-  },
-);
+test("a step that draws only clients doesn't wait for the servers' messages", () => {
+  const session = openSession({ text: scenarioText('lessons/three-more-recipes'), file: 'lesson.yaml' });
+  const begun: number[] = [];
+  const seconds: number[] = [];
+  for (const beat of activeBranch(session).run.scenario.document.beats!.slice(0, 6)) {
+    // The step's lines are played while it's watched.
+    playStep(session, { ...beat, do: [] }, begun, () => void seconds.push(watchStep(session, begun)));
+  }
+  expect(Math.max(...seconds)).toBeLessThan(12);
+});
 
 test.for([
   [['s3'], []],

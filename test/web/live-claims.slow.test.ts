@@ -24,7 +24,6 @@ import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, eventCount, forkBranchAt, type Session } from '../../web/worker/session.ts';
 import { repeats } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
 import { ALL, NOTHING, scenarioText } from './moment.ts';
 import { randomFaults } from './random-faults.ts';
 
@@ -115,7 +114,7 @@ describe('in random runs', () => {
     return count < (least * SEEDS.length) / ALL_SEEDS ? [`only ${count} claims were checked`] : found.slice(0, 5);
   }
 
-  test('the state in the caption is what the servers and clients show', longBecause('it plays the runs that all tests here share'), () => {
+  test('the state in the caption is what the servers and clients show', () => {
     const found = falseClaims(500, ({ samples, wrong, confirmed, noted }, claim) => {
       claim(wrong.length === 0, wrong);
       for (const { time, event, live } of samples) {

@@ -18,7 +18,6 @@ import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, cursorEvent, type Session } from '../../web/worker/session.ts';
 import { everyNth } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
 import { NOTHING, scenarioText } from './moment.ts';
 
 const open = (id: string, seed: string | null = null): Session => openSession({ text: scenarioText(id), file: `${id}.yaml`, seed });
@@ -60,21 +59,17 @@ function foldedRows(session: Session): string[] {
     });
 }
 
-test(
-  'Next alone tells each demonstration, and the rows retell it',
-  longBecause('it presses Next through every demonstration'),
-  async () => {
-    const told = [...DEMONSTRATIONS.keys(), ...REPAIR_DEMONSTRATIONS.keys()].map((id) => {
-      const session = open(id);
-      expect(foldedRows(session)).toEqual([]);
-      const captions = pressNext(session);
-      expect(isAtEnd(stateOf(session))).toBe(true);
-      expect(stateOf(session).live.isResultCurrent).toBe(false);
-      return [`# ${id}`, ...captions, '', ...foldedRows(session).map((row) => `  ${row}`), ''].join('\n');
-    });
-    await expect(told.join('\n')).toMatchFileSnapshot('demonstrations.txt');
-  },
-);
+test('Next alone tells each demonstration, and the rows retell it', async () => {
+  const told = [...DEMONSTRATIONS.keys(), ...REPAIR_DEMONSTRATIONS.keys()].map((id) => {
+    const session = open(id);
+    expect(foldedRows(session)).toEqual([]);
+    const captions = pressNext(session);
+    expect(isAtEnd(stateOf(session))).toBe(true);
+    expect(stateOf(session).live.isResultCurrent).toBe(false);
+    return [`# ${id}`, ...captions, '', ...foldedRows(session).map((row) => `  ${row}`), ''].join('\n');
+  });
+  await expect(told.join('\n')).toMatchFileSnapshot('demonstrations.txt');
+});
 
 test('Next stops after 15 quiet seconds, whether or not the run is already recorded', () => {
   const session = live();

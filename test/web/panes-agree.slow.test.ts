@@ -9,7 +9,6 @@ import { collectZnodeFacts } from '../../src/view/znodes/znode-facts.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { activeBranch, extendBranch, type Session } from '../../web/worker/session.ts';
 import { everyNth, repeats, sampleOf } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
 import { ALL, NOTHING, sessionAt } from './moment.ts';
 import { liveMoments, openLive, playTo } from './live-run.ts';
 import { parseZxid } from '../../src/base/zxid.ts';
@@ -93,35 +92,27 @@ function listContradictions(id: string, stride: number): string[] {
   return [...found].map(([what, event]) => `${id}, event ${event}: ${what}`);
 }
 
-test(
-  'the cards, Znodes, Logs, the caption, and the strip agree on copies, records, the leader, and the quorum',
-  longBecause('it draws every pane hundreds of times in each hard case'),
-  () => {
-    const sample = scenarios.filter((id, i) => HARD_CASES.includes(id) || i % repeats(1, 24) === 0);
-    expect(sample.flatMap((id) => listContradictions(id, repeats(13, HARD_CASES.includes(id) ? 13 : 97)))).toEqual([]);
-  },
-);
+test('the cards, Znodes, Logs, the caption, and the strip agree on copies, records, the leader, and the quorum', () => {
+  const sample = scenarios.filter((id, i) => HARD_CASES.includes(id) || i % repeats(1, 24) === 0);
+  expect(sample.flatMap((id) => listContradictions(id, repeats(13, HARD_CASES.includes(id) ? 13 : 97)))).toEqual([]);
+});
 
-test(
-  'the card, Whole run, Metrics, lessons, and countdowns agree with the world under the faults in the menus',
-  longBecause('it plays a run for each kind of fault'),
-  () => {
-    const found: string[] = [];
-    const seeds = Array.from({ length: repeats(1000, MENU_FAULTS.length) }, (_, i) => i + 1);
-    for (const seed of everyNth(seeds, 7)) {
-      const plan = planFaults(seed);
-      const checks = [compareProcesses, compareSessionEnds, makeDeadlineCheck(), compareOutages];
-      const firstSeen = new Map<string, number>();
+test('the card, Whole run, Metrics, lessons, and countdowns agree with the world under the faults in the menus', () => {
+  const found: string[] = [];
+  const seeds = Array.from({ length: repeats(1000, MENU_FAULTS.length) }, (_, i) => i + 1);
+  for (const seed of everyNth(seeds, 7)) {
+    const plan = planFaults(seed);
+    const checks = [compareProcesses, compareSessionEnds, makeDeadlineCheck(), compareOutages];
+    const firstSeen = new Map<string, number>();
 
-      for (const session of playPlan(plan, 97)) {
-        const frame = frameAt(session, NOTHING);
-        for (const what of checks.flatMap((check) => [...check(session, frame)])) firstSeen.set(what, firstSeen.get(what) ?? session.time);
-      }
-      found.push(...[...firstSeen].map(([what, time]) => `${describePlan(plan)}, ${time / 1e6} s: ${what}`));
+    for (const session of playPlan(plan, 97)) {
+      const frame = frameAt(session, NOTHING);
+      for (const what of checks.flatMap((check) => [...check(session, frame)])) firstSeen.set(what, firstSeen.get(what) ?? session.time);
     }
-    expect(found).toEqual([]);
-  },
-);
+    found.push(...[...firstSeen].map(([what, time]) => `${describePlan(plan)}, ${time / 1e6} s: ${what}`));
+  }
+  expect(found).toEqual([]);
+});
 
 test("every heading, row, and save of a chart happened, in that order, and a takeover's phases add up to the card's election", () => {
   const seeds = Array.from({ length: repeats(150, 3) }, (_, i) => 1 + i * repeats(1, 21));
@@ -147,15 +138,11 @@ test("a chart has the message that each of a script's steps sends", () => {
   expect(found).toEqual([]);
 });
 
-test.for(sampleOf([1, 2, 3, 4], 1))(
-  'a record looks the same on a card and in its log during a live run with faults (seed %i)',
-  longBecause('it draws every pane throughout a run'),
-  (seed) => {
-    const found: string[] = [];
-    for (const session of liveMoments(seed)) found.push(...compareRecords(frameAt(session, { ...ALL, list: null })));
-    expect([...new Set(found)]).toEqual([]);
-  },
-);
+test.for(sampleOf([1, 2, 3, 4], 1))('a record looks the same on a card and in its log during a live run with faults (seed %i)', (seed) => {
+  const found: string[] = [];
+  for (const session of liveMoments(seed)) found.push(...compareRecords(frameAt(session, { ...ALL, list: null })));
+  expect([...new Set(found)]).toEqual([]);
+});
 
 test.for([
   ['bugs/zookeeper-1549', 'an uncommitted value makes no other copy stale', false],

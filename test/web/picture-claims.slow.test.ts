@@ -16,8 +16,7 @@ import { frameAt } from '../../web/worker/frame.ts';
 import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { moveTo, planCourse } from '../../web/worker/seek.ts';
 import { activeBranch, eventCount } from '../../web/worker/session.ts';
-import { inFullRun, repeats } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
+import { repeats } from '../support/sample.ts';
 import { NOTHING } from './moment.ts';
 
 type Note<Type> = Extract<EventNote, { type: Type }>;
@@ -117,53 +116,43 @@ let played: ReturnType<typeof play>[] | undefined;
 const runs = () => (played ??= Array.from({ length: repeats(60, 10) }, (_, seed) => play(seed)));
 const pathOf = (txn: Txn): string | undefined => (bodyOf(txn) as { path?: string }).path;
 
-inFullRun(() => {
-  test(
-    'Next rests where its animation ends, before the next step, and the branch goes no further',
-    longBecause('it plays the runs that all tests here share'),
-    () => {
-      const wrong = runs().flatMap(({ seed, rests, session }) => [
-        ...(session.bug === null ? [] : [session.bug]),
-        ...rests.flatMap(({ frame: { cursor, live }, course, head }) => {
-          const times = Array.from({ length: 26 }, (_, i) => timeOnCourse(course, (i * COURSE_MAX_MS) / 24));
-          const moving = times.filter((time) => time !== null);
-          const isRight =
-            head === cursor.event &&
-            times.at(-1) === null &&
-            moving.every((time, i) => time < cursor.time && time >= (moving[i - 1] ?? 0)) &&
-            course.end.event === cursor.event &&
-            course.end.time === cursor.time &&
-            course.step.event === live.progress.current?.event;
-          return isRight ? [] : { seed, cursor, head, course };
-        }),
-      ]);
-      expect(wrong).toEqual([]);
-      expect(runs().flatMap(({ rests }) => rests).length).toBeGreaterThan(120);
-    },
-  );
+test('Next rests where its animation ends, before the next step, and the branch goes no further', { tags: ['full'] }, () => {
+  const wrong = runs().flatMap(({ seed, rests, session }) => [
+    ...(session.bug === null ? [] : [session.bug]),
+    ...rests.flatMap(({ frame: { cursor, live }, course, head }) => {
+      const times = Array.from({ length: 26 }, (_, i) => timeOnCourse(course, (i * COURSE_MAX_MS) / 24));
+      const moving = times.filter((time) => time !== null);
+      const isRight =
+        head === cursor.event &&
+        times.at(-1) === null &&
+        moving.every((time, i) => time < cursor.time && time >= (moving[i - 1] ?? 0)) &&
+        course.end.event === cursor.event &&
+        course.end.time === cursor.time &&
+        course.step.event === live.progress.current?.event;
+      return isRight ? [] : { seed, cursor, head, course };
+    }),
+  ]);
+  expect(wrong).toEqual([]);
+  expect(runs().flatMap(({ rests }) => rests).length).toBeGreaterThan(120);
 });
 
-test(
-  'a step that sends a message rests with it in flight, unless another step comes first',
-  longBecause('it plays the runs that the tests below share'),
-  () => {
-    const types = {
-      request: 'OP',
-      proposal: 'PROPOSAL',
-      ack: 'ACK',
-      commit: 'COMMIT',
-      epoch: 'LEADERINFO',
-      vote: 'NOTIFICATION',
-    };
-    for (const [kind, type] of Object.entries(types).slice(1)) {
-      const frames = runs().flatMap(({ rests }) =>
-        rests.flatMap(({ frame }) => (frame.live.progress.current?.facts.kind === kind ? frame : [])),
-      );
-      const drawn = frames.filter(({ stage }) => stage.messages.some((message) => message.type === type && message.isFollowed));
-      expect(drawn.length, kind).toBeGreaterThan(Math.max(3, 0.85 * frames.length));
-    }
-  },
-);
+test('a step that sends a message rests with it in flight, unless another step comes first', () => {
+  const types = {
+    request: 'OP',
+    proposal: 'PROPOSAL',
+    ack: 'ACK',
+    commit: 'COMMIT',
+    epoch: 'LEADERINFO',
+    vote: 'NOTIFICATION',
+  };
+  for (const [kind, type] of Object.entries(types).slice(1)) {
+    const frames = runs().flatMap(({ rests }) =>
+      rests.flatMap(({ frame }) => (frame.live.progress.current?.facts.kind === kind ? frame : [])),
+    );
+    const drawn = frames.filter(({ stage }) => stage.messages.some((message) => message.type === type && message.isFollowed));
+    expect(drawn.length, kind).toBeGreaterThan(Math.max(3, 0.85 * frames.length));
+  }
+});
 
 test('the messages of the steps are those of Alice’s writes, and none of the traffic', () => {
   const wrong: object[] = [];

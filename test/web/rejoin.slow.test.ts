@@ -16,7 +16,6 @@ import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, cursorEvent, type Session } from '../../web/worker/session.ts';
 import { everyNth } from '../support/sample.ts';
-import { longBecause } from '../support/long-test.ts';
 import { NOTHING, scenarioText, sessionAt, stepUntil } from './moment.ts';
 import { verdictOf } from './verdict.ts';
 
@@ -182,7 +181,7 @@ test('the total power loss is a few presses away, but an old link opens where it
   expect(linkedEvent({ scenario: { name }, engine: '0.8.0', event: null })).toBe(cursorEvent(former));
 });
 
-test('only the scenarios about the first election open at their start', longBecause('it opens every scenario in three folders'), () => {
+test('only the scenarios about the first election open at their start', () => {
   const ids = ['basics', 'failures', 'services'].flatMap(idsIn);
   expect(ids.filter((id) => cursorEvent(open(id)) === 0)).toEqual([
     'basics/election-of-five',

@@ -14,7 +14,6 @@ import { applyFaultSearchResult } from '../../web/worker/apply-fault-search.ts';
 import { clicksOf } from '../../web/worker/branches.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { zablab } from '../support/command-line.ts';
-import { longBecause } from '../support/long-test.ts';
 import { click, listMenuFaults, openAtFault, playTo } from './menu-faults.ts';
 import { askWhy } from './why.ts';
 import { repeats } from '../support/sample.ts';
@@ -34,44 +33,40 @@ function play(faults: readonly (readonly object[])[], session = openAtFault()): 
   return session;
 }
 
-test(
-  'the named faults reproduce the harm, and fail to without any one of them',
-  longBecause('it replays each run without each of its faults'),
-  () => {
-    // A loop takes too many events, and a destroyed server has no menu.
-    const menu = listMenuFaults().filter(({ label }) => !/Full disk|Destroy/.test(label));
-    let decided = 0;
-    for (let seed = 1; seed <= RUNS; seed++) {
-      const session = play([0, 1, 2].map((n) => menu[drawBelow(makeKey(String(seed)), streamOf('triple'), n, menu.length)]!.lines));
-      const { replays, causes } = whyOf(session);
-      if (replays === null) continue;
-      const branch = activeBranch(session);
-      const { faults, at } = cardOf(session);
-      const costWithout = (events: readonly number[]): Cost => {
-        const times = branch.eventLog.live.faults.actions.filter(({ event }) => events.includes(event)).map((each) => each.at);
-        const effective = new Set(branch.eventLog.live.faults.actions.map((each) => each.at));
-        const clicks: ManualAction[] = clicksOf(branch).filter(
-          (each) => effective.has(each.at) && (!times.includes(each.at) || each.line.includes('"start"')),
-        );
-        const simulation = openSimulation(openRun(branch.run.scenario, { entries: readClicks(clicks) }));
-        return runToCompletion(measureCost(simulation, { from: faults[0].at, to: at, last: Infinity, kept: [], lines: [] })) as Cost;
-      };
-      const actual = costWithout([]);
-      const unneeded = replays.rows.find(({ isNeeded }) => !isNeeded)?.events ?? [];
-      for (const { label, isNeeded, events } of replays.rows) {
-        expect.soft(costsAsMuch(costWithout([...unneeded, ...events]), actual), `seed ${seed}: ${label}`).toBe(!isNeeded);
-        expect
-          .soft(
-            causes.some(({ event }) => events.includes(event)),
-            `seed ${seed}: ${label} is listed`,
-          )
-          .toBe(isNeeded);
-      }
-      decided += Number(replays.rows.length > 0);
+test('the named faults reproduce the harm, and fail to without any one of them', () => {
+  // A loop takes too many events, and a destroyed server has no menu.
+  const menu = listMenuFaults().filter(({ label }) => !/Full disk|Destroy/.test(label));
+  let decided = 0;
+  for (let seed = 1; seed <= RUNS; seed++) {
+    const session = play([0, 1, 2].map((n) => menu[drawBelow(makeKey(String(seed)), streamOf('triple'), n, menu.length)]!.lines));
+    const { replays, causes } = whyOf(session);
+    if (replays === null) continue;
+    const branch = activeBranch(session);
+    const { faults, at } = cardOf(session);
+    const costWithout = (events: readonly number[]): Cost => {
+      const times = branch.eventLog.live.faults.actions.filter(({ event }) => events.includes(event)).map((each) => each.at);
+      const effective = new Set(branch.eventLog.live.faults.actions.map((each) => each.at));
+      const clicks: ManualAction[] = clicksOf(branch).filter(
+        (each) => effective.has(each.at) && (!times.includes(each.at) || each.line.includes('"start"')),
+      );
+      const simulation = openSimulation(openRun(branch.run.scenario, { entries: readClicks(clicks) }));
+      return runToCompletion(measureCost(simulation, { from: faults[0].at, to: at, last: Infinity, kept: [], lines: [] })) as Cost;
+    };
+    const actual = costWithout([]);
+    const unneeded = replays.rows.find(({ isNeeded }) => !isNeeded)?.events ?? [];
+    for (const { label, isNeeded, events } of replays.rows) {
+      expect.soft(costsAsMuch(costWithout([...unneeded, ...events]), actual), `seed ${seed}: ${label}`).toBe(!isNeeded);
+      expect
+        .soft(
+          causes.some(({ event }) => events.includes(event)),
+          `seed ${seed}: ${label} is listed`,
+        )
+        .toBe(isNeeded);
     }
-    expect(decided).toBeGreaterThan(RUNS / 2);
-  },
-);
+    decided += Number(replays.rows.length > 0);
+  }
+  expect(decided).toBeGreaterThan(RUNS / 2);
+});
 
 test("a row's branch is the run that it describes, and a role keeps its server", () => {
   const session = play([[{ kill: 'leader' }], [{ pause: 'leader' }]]);

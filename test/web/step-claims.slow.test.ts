@@ -11,7 +11,6 @@ import type { Txn } from '../../src/zookeeper/zab/txn.ts';
 import { allCauses } from '../../web/worker/causes.ts';
 import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { activeBranch, extendBranch } from '../../web/worker/session.ts';
-import { longBecause } from '../support/long-test.ts';
 
 type Note<Type> = Extract<EventNote, { type: Type }>;
 interface Entry<Type = EventNote['type']> {
@@ -102,29 +101,25 @@ function replyOf({ find }: Run, { event, sequence }: RequestStep): Note<'client-
   return find('client-returned').find((each) => each.event === event && each.note.call === sequence.call)!.note;
 }
 
-test(
-  'a commit names the servers that acked, and says that they fsynced only if they had',
-  longBecause('it checks every commit of whole scenarios'),
-  () => {
-    const claims = runs().flatMap(({ seed, steps, find }) => {
-      const [syncs, acks] = [find('log-synced'), find('ack-counted')];
-      return steps.flatMap(({ event, facts, focus }) => {
-        if (facts.kind !== 'commit') return [];
-        const zxid = focus!.zxid!;
-        const acked = acks.filter((each) => each.event <= event && each.note.zxid === zxid).map(({ note }) => `s${note.sid}`);
-        const hasSynced = (name: string): boolean =>
-          syncs.some(({ who, note, event: at }) => who === name && at <= event && note.zxid >= zxid && note.isSkipped !== true);
-        const truth = { acks: [...new Set(acked)].toSorted(), isFsynced: acked.every(hasSynced), zxid: zxidText(zxid) };
-        return {
-          claim: { seed, event, acks: facts.acks.toSorted(), isFsynced: facts.isFsynced, zxid: facts.zxid },
-          truth: { seed, event, ...truth },
-        };
-      });
+test('a commit names the servers that acked, and says that they fsynced only if they had', () => {
+  const claims = runs().flatMap(({ seed, steps, find }) => {
+    const [syncs, acks] = [find('log-synced'), find('ack-counted')];
+    return steps.flatMap(({ event, facts, focus }) => {
+      if (facts.kind !== 'commit') return [];
+      const zxid = focus!.zxid!;
+      const acked = acks.filter((each) => each.event <= event && each.note.zxid === zxid).map(({ note }) => `s${note.sid}`);
+      const hasSynced = (name: string): boolean =>
+        syncs.some(({ who, note, event: at }) => who === name && at <= event && note.zxid >= zxid && note.isSkipped !== true);
+      const truth = { acks: [...new Set(acked)].toSorted(), isFsynced: acked.every(hasSynced), zxid: zxidText(zxid) };
+      return {
+        claim: { seed, event, acks: facts.acks.toSorted(), isFsynced: facts.isFsynced, zxid: facts.zxid },
+        truth: { seed, event, ...truth },
+      };
     });
-    expect(claims.map(({ claim }) => claim)).toEqual(claims.map(({ truth }) => truth));
-    for (const isFsynced of [true, false]) expect(claims.filter(({ claim }) => claim.isFsynced === isFsynced).length).toBeGreaterThan(20);
-  },
-);
+  });
+  expect(claims.map(({ claim }) => claim)).toEqual(claims.map(({ truth }) => truth));
+  for (const isFsynced of [true, false]) expect(claims.filter(({ claim }) => claim.isFsynced === isFsynced).length).toBeGreaterThan(20);
+});
 
 test('a read is stale exactly if it lacks a write that was committed before it was sent, and the step names that write', () => {
   const wrong: object[] = [];

@@ -18,7 +18,6 @@ import * as live from './live-run.ts';
 import { click, openAtFault, playTo } from './menu-faults.ts';
 import { NOTHING, scenarioText } from './moment.ts';
 import { verdictOf } from './verdict.ts';
-import { longBecause } from '../support/long-test.ts';
 
 const PRESSES_MAX = 400;
 const SCENARIOS = ['basics', 'failures', 'services', 'sync'].flatMap((folder) =>
@@ -35,7 +34,7 @@ function pressToEnd(session: Session): void {
   expect(outlookOf(session).end?.event).toBe(cursorEvent(session));
 }
 
-test.for(SAMPLE)('Next ends %s with the verdict of `run`, after every step', longBecause('it steps through a whole scenario'), (id) => {
+test.for(SAMPLE)('Next ends %s with the verdict of `run`, after every step', (id) => {
   const session = open(id);
   if (!outlookOf(session).hasEnd) return expect(scenarioText(id)).toContain('workload');
 

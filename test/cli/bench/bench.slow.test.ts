@@ -5,38 +5,32 @@ import { benchJson } from '../../../src/cli/bench/bench-json.ts';
 import { BENCHMARKS } from '../../../src/cli/bench/benchmarks.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
-import { longBecause } from '../../support/long-test.ts';
-import { inFullRun } from '../../support/sample.ts';
 
-inFullRun(() => {
-  test('bench --json prints the figures of one part in the documented shape', longBecause('it measures a whole part'), async () => {
-    const { code, out, err } = await zablab(['bench', 'scale', '--quick', '--json']);
-    expect({ code, err }).toEqual({ code: 0, err: '' });
-    const { figures, quick, complete } = benchJson.parse(JSON.parse(out));
-    expect({ quick, complete }).toEqual({ quick: true, complete: true });
-    expect(figures.map(({ id }) => id)).toContain('znode-bytes');
-    expect(figures.map(({ id }) => id)).not.toContain('lock-test');
-  });
+test('bench --json prints the figures of one part in the documented shape', { tags: ['full'] }, async () => {
+  const { code, out, err } = await zablab(['bench', 'scale', '--quick', '--json']);
+  expect({ code, err }).toEqual({ code: 0, err: '' });
+  const { figures, quick, complete } = benchJson.parse(JSON.parse(out));
+  expect({ quick, complete }).toEqual({ quick: true, complete: true });
+  expect(figures.map(({ id }) => id)).toContain('znode-bytes');
+  expect(figures.map(({ id }) => id)).not.toContain('lock-test');
 });
 
-inFullRun(() => {
-  test('bench --quick --json prints every figure in the documented shape', async () => {
-    const { code, out, err } = await zablab(['bench', '--quick', '--json']);
-    expect({ code, err }).toEqual({ code: 0, err: '' });
-    const { figures, quick, complete } = benchJson.parse(JSON.parse(out));
-    expect({ quick, complete }).toEqual({ quick: true, complete: true });
-    const small = Object.keys(BENCHMARKS).filter((id) => !/^app-|-10{3,4}$/.test(id)); // --quick omits figures with thousands of sessions.
-    expect(figures.map(({ id }) => id).sort()).toEqual(small.sort());
-  });
+test('bench --quick --json prints every figure in the documented shape', { tags: ['full'] }, async () => {
+  const { code, out, err } = await zablab(['bench', '--quick', '--json']);
+  expect({ code, err }).toEqual({ code: 0, err: '' });
+  const { figures, quick, complete } = benchJson.parse(JSON.parse(out));
+  expect({ quick, complete }).toEqual({ quick: true, complete: true });
+  const small = Object.keys(BENCHMARKS).filter((id) => !/^app-|-10{3,4}$/.test(id)); // --quick omits figures with thousands of sessions.
+  expect(figures.map(({ id }) => id).sort()).toEqual(small.sort());
+});
 
-  test('bench applications prints its own figures', async () => {
-    const { figures } = benchJson.parse(JSON.parse((await zablab(['bench', 'applications', '--quick', '--json'])).out));
-    expect(figures.map(({ id }) => id).sort()).toEqual(
-      Object.keys(BENCHMARKS)
-        .filter((id) => id.startsWith('app-'))
-        .sort(),
-    );
-  });
+test('bench applications prints its own figures', { tags: ['full'] }, async () => {
+  const { figures } = benchJson.parse(JSON.parse((await zablab(['bench', 'applications', '--quick', '--json'])).out));
+  expect(figures.map(({ id }) => id).sort()).toEqual(
+    Object.keys(BENCHMARKS)
+      .filter((id) => id.startsWith('app-'))
+      .sort(),
+  );
 });
 
 test('Ctrl-C stops bench and prints the results so far', async () => {
@@ -46,7 +40,7 @@ test('Ctrl-C stops bench and prints the results so far', async () => {
   expect(out).toContain('The benchmark was interrupted');
 });
 
-test('--results collects the parts of one measurement, and refuses to mix in another', longBecause('it measures three parts'), async () => {
+test('--results collects the parts of one measurement, and refuses to mix in another', async () => {
   const file = join(newFolder(), 'speed.json');
   for (const part of ['library', 'scale', 'library']) await zablab(['bench', part, '--quick', '--results', file]);
   const saved = benchJson.parse(JSON.parse(readFileSync(file, 'utf8')));

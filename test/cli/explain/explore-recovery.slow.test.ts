@@ -8,8 +8,6 @@ import { exploreJson } from '../../../src/cli/explain/explore-json.ts';
 import { readLink } from '../../../src/cli/io/link.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
-import { longBecause } from '../../support/long-test.ts';
-import { inFullRun } from '../../support/sample.ts';
 
 const SETUP = [{ until: 'all serving' }, { alice: 'create /x old' }, { bob: 'sync /' }, { wait: '10ms' }];
 const BOB_ON_LEADER = [{ move: { client: 'bob', to: 's3' } }, { until: 'bob is connected to s3' }, { wait: '10ms' }];
@@ -43,7 +41,6 @@ const QUESTIONS = {
 
 test.for(['crash', 'partition'] as const)(
   'a %s during a write has three results, each saved as a run with the same replies',
-  longBecause('it tries every order of events around the fault'),
   async (name) => {
     const { replies, rows, complete, recovery } = await list(QUESTIONS[name], '--out', join(newFolder(), 'run.yaml'));
     expect(replies).toEqual(THREE_ROWS);
@@ -67,34 +64,32 @@ test.for(['crash', 'partition'] as const)(
   },
 );
 
-inFullRun(() => {
-  test.for([
-    ['crash', { kill: 's3' }],
-    ['partition', CUT_LEADER],
-  ] as const)('ordinary runs with a %s at a random time show only listed results', async ([name, fault]) => {
-    const race = [...WRITE, ...SYNC_AND_READ];
-    const bounds = name === 'crash' ? { crashes: 1, on: 's3' } : {};
-    const { replies } = await list(question(name === 'crash' ? race : [fault, ...race], bounds));
-    const seen = new Set<string>();
+test.for([
+  ['crash', { kill: 's3' }],
+  ['partition', CUT_LEADER],
+] as const)('ordinary runs with a %s at a random time show only listed results', { tags: ['full'] }, async ([name, fault]) => {
+  const race = [...WRITE, ...SYNC_AND_READ];
+  const bounds = name === 'crash' ? { crashes: 1, on: 's3' } : {};
+  const { replies } = await list(question(name === 'crash' ? race : [fault, ...race], bounds));
+  const seen = new Set<string>();
 
-    for (let seed = 1; seed <= 1000; seed++) {
-      const write = [{ alice: 'set /x new', async: true }, { wait: `${(seed * 7) % 40}ms` }, fault, { until: 'alice is idle' }];
-      // Bob repeats his requests once the servers have recovered, in case the first ones lost their connection.
-      const read = [{ until: 'bob is connected' }, ...SYNC_AND_READ];
-      const script = [...SETUP, ...write, ...read, { wait: '15s' }, ...read];
-      const stdin = JSON.stringify({ seed, clients: ['alice', 'bob'], network: { latency: '1ms..8ms' }, script });
-      const { out } = await zablab(['run', '-', '--level', 'story'], { stdin });
+  for (let seed = 1; seed <= 1000; seed++) {
+    const write = [{ alice: 'set /x new', async: true }, { wait: `${(seed * 7) % 40}ms` }, fault, { until: 'alice is idle' }];
+    // Bob repeats his requests once the servers have recovered, in case the first ones lost their connection.
+    const read = [{ until: 'bob is connected' }, ...SYNC_AND_READ];
+    const script = [...SETUP, ...write, ...read, { wait: '15s' }, ...read];
+    const stdin = JSON.stringify({ seed, clients: ['alice', 'bob'], network: { latency: '1ms..8ms' }, script });
+    const { out } = await zablab(['run', '-', '--level', 'story'], { stdin });
 
-      const [written] = out.match(/set \/x new → \S+/g)!.map(replyOf);
-      const reads = out.match(/(?:sync|get) \/x → \S+/g)!.map(replyOf);
-      const [synced, value] = reads.slice(0, 2).includes('CONNECTIONLOSS') ? reads.slice(2) : reads;
-      seen.add([written, synced, value].join(', '));
-    }
-    // Whether a session outlasts a partition depends on the recovery's timing, as the manual says.
-    const comparable = [...seen].filter((row) => name === 'crash' || !row.includes('SESSIONEXPIRED'));
-    expect(replies).toEqual(expect.arrayContaining(comparable));
-    expect([...seen]).toEqual(expect.arrayContaining(THREE_ROWS));
-  });
+    const [written] = out.match(/set \/x new → \S+/g)!.map(replyOf);
+    const reads = out.match(/(?:sync|get) \/x → \S+/g)!.map(replyOf);
+    const [synced, value] = reads.slice(0, 2).includes('CONNECTIONLOSS') ? reads.slice(2) : reads;
+    seen.add([written, synced, value].join(', '));
+  }
+  // Whether a session outlasts a partition depends on the recovery's timing, as the manual says.
+  const comparable = [...seen].filter((row) => name === 'crash' || !row.includes('SESSIONEXPIRED'));
+  expect(replies).toEqual(expect.arrayContaining(comparable));
+  expect([...seen]).toEqual(expect.arrayContaining(THREE_ROWS));
 });
 
 test('a cut-off leader with a slow clock answers a sync with an old value', async () => {

@@ -4,9 +4,8 @@ import { exploreJson } from '../../../src/cli/explain/explore-json.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 import { expectAnswers } from '../../support/messages.ts';
-import { longBecause } from '../../support/long-test.ts';
 
-test('explore prints its coverage, bounds, and result, and exits with 0', longBecause('it explores two models to their end'), async () => {
+test('explore prints its coverage, bounds, and result, and exits with 0', async () => {
   const answers = [];
   for (const line of ['models/one-write', 'models/one-write --depth 3 --power-losses 1', 'models/two-writers']) {
     const { code, out, err } = await zablab(['explore', ...line.split(' ')]);

@@ -8,8 +8,6 @@ import { huntJson } from '../../../src/cli/hunt/json.ts';
 import { makeHuntPlan } from '../../../src/search/strategies/strategy.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
-import { longBecause } from '../../support/long-test.ts';
-import { inFullRun } from '../../support/sample.ts';
 
 /** Writes a mutation that runs `code` when a vote for s5 arrives, and returns the arguments of a hunt with it. */
 function huntWith(code: string, folder: string): string[] {
@@ -47,53 +45,43 @@ test('a hunt reports the seeds that crash, runs the others, and keeps the crashe
   expect(JSON.parse(merged.out).aborted).toEqual(saved(folder).aborted);
 });
 
-test(
-  'a hunt reports an endless loop with its seed and continues',
-  longBecause('the watchdog waits twice before it calls a run hung'),
-  () => {
-    const folder = newFolder();
-    const argv = [...huntWith('for (;;);', folder), '--seeds', `${FIRST}..${SECOND - 1}`, '--jobs', '1'];
-    const { status, stdout } = spawnSync(process.execPath, [COMMAND, ...argv], { encoding: 'utf8' });
-    expect(stdout).toMatch(new RegExp(`Hang: [^]*voteBeats\\s+doesn't[^]*\\n  seed ${FIRST} `));
-    expect(status).toBe(1);
-    expect(SECOND - FIRST).toBeGreaterThan(1);
-    expect(saved(folder)).toMatchObject({ runs: SECOND - FIRST, complete: true });
-  },
-);
-
-inFullRun(() => {
-  test('SIGTERM ends a hunt whose worker thread is in an endless loop', async () => {
-    const folder = newFolder();
-    const mark = join(folder, 'looping');
-    const argv = [
-      ...huntWith(`writeFileSync(${JSON.stringify(mark)}, ''); for (;;);`, folder),
-      '--seeds',
-      `${FIRST}..${FIRST + 15}`,
-      '--jobs',
-      '2',
-    ];
-    const child = spawn(process.execPath, [COMMAND, ...argv], { stdio: 'ignore' });
-    while (!existsSync(mark)) await pause(50);
-    child.kill('SIGTERM');
-    expect(await once(child, 'exit')).toEqual([1, null]);
-    expect(saved(folder)).toMatchObject({ complete: false, aborted: [{ kind: 'hang', seeds: [FIRST] }] });
-  });
+test('a hunt reports an endless loop with its seed and continues', () => {
+  const folder = newFolder();
+  const argv = [...huntWith('for (;;);', folder), '--seeds', `${FIRST}..${SECOND - 1}`, '--jobs', '1'];
+  const { status, stdout } = spawnSync(process.execPath, [COMMAND, ...argv], { encoding: 'utf8' });
+  expect(stdout).toMatch(new RegExp(`Hang: [^]*voteBeats\\s+doesn't[^]*\\n  seed ${FIRST} `));
+  expect(status).toBe(1);
+  expect(SECOND - FIRST).toBeGreaterThan(1);
+  expect(saved(folder)).toMatchObject({ runs: SECOND - FIRST, complete: true });
 });
 
-test(
-  'a second Ctrl-C ends a hunt with one job before its endless loop is detected',
-  longBecause('it sends signals to a new process'),
-  async ({ onTestFinished }) => {
-    const folder = newFolder();
-    const mark = join(folder, 'looping');
-    const loop = `writeFileSync(${JSON.stringify(mark)}, ''); for (;;);`;
-    const child = spawn(process.execPath, [COMMAND, ...huntWith(loop, folder), '--seeds', `${FIRST}..${FIRST + 15}`, '--jobs', '1']);
-    onTestFinished(() => void child.kill('SIGKILL'));
-    let out = '';
-    child.stdout.on('data', (chunk) => (out += String(chunk)));
-    while (!existsSync(mark)) await pause(50);
-    // Two signals of the same kind could merge into one.
-    for (const signal of ['SIGINT', 'SIGTERM'] as const) child.kill(signal);
-    expect([...(await once(child, 'close')), out]).toEqual([130, null, '']);
-  },
-);
+test('SIGTERM ends a hunt whose worker thread is in an endless loop', { tags: ['full'] }, async () => {
+  const folder = newFolder();
+  const mark = join(folder, 'looping');
+  const argv = [
+    ...huntWith(`writeFileSync(${JSON.stringify(mark)}, ''); for (;;);`, folder),
+    '--seeds',
+    `${FIRST}..${FIRST + 15}`,
+    '--jobs',
+    '2',
+  ];
+  const child = spawn(process.execPath, [COMMAND, ...argv], { stdio: 'ignore' });
+  while (!existsSync(mark)) await pause(50);
+  child.kill('SIGTERM');
+  expect(await once(child, 'exit')).toEqual([1, null]);
+  expect(saved(folder)).toMatchObject({ complete: false, aborted: [{ kind: 'hang', seeds: [FIRST] }] });
+});
+
+test('a second Ctrl-C ends a hunt with one job before its endless loop is detected', async ({ onTestFinished }) => {
+  const folder = newFolder();
+  const mark = join(folder, 'looping');
+  const loop = `writeFileSync(${JSON.stringify(mark)}, ''); for (;;);`;
+  const child = spawn(process.execPath, [COMMAND, ...huntWith(loop, folder), '--seeds', `${FIRST}..${FIRST + 15}`, '--jobs', '1']);
+  onTestFinished(() => void child.kill('SIGKILL'));
+  let out = '';
+  child.stdout.on('data', (chunk) => (out += String(chunk)));
+  while (!existsSync(mark)) await pause(50);
+  // Two signals of the same kind could merge into one.
+  for (const signal of ['SIGINT', 'SIGTERM'] as const) child.kill(signal);
+  expect([...(await once(child, 'close')), out]).toEqual([130, null, '']);
+});

@@ -20,8 +20,6 @@ import { handleEditorRequest } from '../../../web/worker/assist.ts';
 import { prepareDraftCode } from '../../../web/worker/load-sandbox.ts';
 import { zablab, type Ran } from '../../support/command-line.ts';
 import { newFolder, savedAs } from '../../support/folder.ts';
-import { longBecause } from '../../support/long-test.ts';
-import { inFullRun } from '../../support/sample.ts';
 
 const SCRIPT = 'name: a\nclients: [a]\nscript: [until: all serving, a: create /a]\n';
 const EARLY_START = "newLeaderPlan = ['snapshot', 'start-processors', 'append-synced', 'fsync', 'write-current-epoch', 'ack']";
@@ -53,7 +51,7 @@ test.for([
 test.for([
   ['explore', 'models/joining-follower', '--out', 'found.yaml'],
   ['hunt', 'failures/leader-crash', '--sweep', '--runs', '1', '--out', '.'],
-])("%s saves the user's code with its counterexample", longBecause('it runs a whole sweep or exploration'), async (words) => {
+])("%s saves the user's code with its counterexample", async (words) => {
   const folder = newFolder();
   const source = `export const ${words[0] === 'explore' ? `commitNeedsPending = true, keepsPendingAfterNewLeader = false, ${EARLY_START}` : 'commits = (isQuorum) => isQuorum'};`;
   writeFileSync(join(folder, 'mine.mjs'), source);
@@ -63,30 +61,22 @@ test.for([
   expect(Object.values(parseScenario(saved, 'saved').document.code ?? {})).toEqual([source]);
 });
 
-test(
-  'shrink and explore say in their JSON that the code is included',
-  longBecause("it explores a model and minimizes the result, with the user's code in the sandbox"),
-  async () => {
-    const file = join(newFolder(), 'mine.mjs');
-    writeFileSync(file, `export const commitNeedsPending = true, keepsPendingAfterNewLeader = false, ${EARLY_START};`);
-    const { violation } = JSON.parse((await zablab(['explore', 'models/joining-follower', '--bug', file, '--json'])).out);
-    const shrunk = JSON.parse((await zablab(['shrink', '-', '--bug', file, '--json'], { stdin: violation.repro })).out);
-    expect([violation.includesCode, shrunk.includesCode]).toEqual([true, true]);
-  },
-);
+test('shrink and explore say in their JSON that the code is included', async () => {
+  const file = join(newFolder(), 'mine.mjs');
+  writeFileSync(file, `export const commitNeedsPending = true, keepsPendingAfterNewLeader = false, ${EARLY_START};`);
+  const { violation } = JSON.parse((await zablab(['explore', 'models/joining-follower', '--bug', file, '--json'])).out);
+  const shrunk = JSON.parse((await zablab(['shrink', '-', '--bug', file, '--json'], { stdin: violation.repro })).out);
+  expect([violation.includesCode, shrunk.includesCode]).toEqual([true, true]);
+});
 
-test(
-  'the code that a scenario carries stays with it through explore and shrink',
-  longBecause("it explores a model and minimizes the result, with the user's code in the sandbox"),
-  async () => {
-    const source = `export const commitNeedsPending = true, keepsPendingAfterNewLeader = false,\r\n  ${EARLY_START}; \n\n`;
-    const model = `${readBuiltInScenario('models/joining-follower')}mutations: [travels]\ncode: { travels: ${JSON.stringify(source)} }\n`;
-    const { violation } = JSON.parse((await zablab(['explore', '-', '--json'], { stdin: model })).out);
-    const shrunk = JSON.parse((await zablab(['shrink', '-', '--json'], { stdin: violation.repro })).out);
-    for (const { includesCode, repro } of [violation, shrunk])
-      expect([includesCode, Object.values(parseScenario(repro, 'saved').document.code ?? {})]).toEqual([true, [source]]);
-  },
-);
+test('the code that a scenario carries stays with it through explore and shrink', async () => {
+  const source = `export const commitNeedsPending = true, keepsPendingAfterNewLeader = false,\r\n  ${EARLY_START}; \n\n`;
+  const model = `${readBuiltInScenario('models/joining-follower')}mutations: [travels]\ncode: { travels: ${JSON.stringify(source)} }\n`;
+  const { violation } = JSON.parse((await zablab(['explore', '-', '--json'], { stdin: model })).out);
+  const shrunk = JSON.parse((await zablab(['shrink', '-', '--json'], { stdin: violation.repro })).out);
+  for (const { includesCode, repro } of [violation, shrunk])
+    expect([includesCode, Object.values(parseScenario(repro, 'saved').document.code ?? {})]).toEqual([true, [source]]);
+});
 
 test("explore warns if the runs that it saves need the user's file", async () => {
   const folder = newFolder();
@@ -105,27 +95,21 @@ function expectHangReported({ code, out }: Ran): void {
   expect(code).toBe(1);
 }
 
-test(
-  'a rule that hangs during the search for harm ends it, and the broken rule is still reported',
-  longBecause('it hunts, and then waits for the watchdog'),
-  async () => {
-    const folder = newFolder();
-    const { found, mutations } = JSON.parse((await hunt('hangs.mjs', HANGS_LATER, '--runs', '100', '--json', '--out', folder)).out);
-    const { settings } = parseHuntOptions({ mutate: mutations }, null);
-    // The command's own watchdog would wait for half a minute.
-    const refined = await refineUntil({ found: found[0], settings, minimizes: true, deadlineMs: Infinity }, () => false, 600);
+test('a rule that hangs during the search for harm ends it, and the broken rule is still reported', async () => {
+  const folder = newFolder();
+  const { found, mutations } = JSON.parse((await hunt('hangs.mjs', HANGS_LATER, '--runs', '100', '--json', '--out', folder)).out);
+  const { settings } = parseHuntOptions({ mutate: mutations }, null);
+  // The command's own watchdog would wait for half a minute.
+  const refined = await refineUntil({ found: found[0], settings, minimizes: true, deadlineMs: Infinity }, () => false, 600);
 
-    const file = join(folder, 'hunt.json');
-    const json = JSON.parse(readFileSync(file, 'utf8'));
-    writeFileSync(file, JSON.stringify({ ...json, found: [{ ...refined, repro: json.found[0].repro }] }));
-    expectHangReported(await zablab(['hunt', '--merge', folder]));
-  },
-);
+  const file = join(folder, 'hunt.json');
+  const json = JSON.parse(readFileSync(file, 'utf8'));
+  writeFileSync(file, JSON.stringify({ ...json, found: [{ ...refined, repro: json.found[0].repro }] }));
+  expectHangReported(await zablab(['hunt', '--merge', folder]));
+});
 
-inFullRun(() => {
-  test("the command's own watchdog ends a search for harm that hangs", async () => {
-    expectHangReported(await zablab(['hunt', '--bug', savedAs('hangs.mjs', HANGS_LATER), '--runs', '100', '--jobs', '1']));
-  });
+test("the command's own watchdog ends a search for harm that hangs", { tags: ['full'] }, async () => {
+  expectHangReported(await zablab(['hunt', '--bug', savedAs('hangs.mjs', HANGS_LATER), '--runs', '100', '--jobs', '1']));
 });
 
 test('a search for harm that runs out of memory after a rule has thrown reports both', async () => {
@@ -190,15 +174,11 @@ test.for([
   ['export const leaderAppliesAt = "never";', /leaderAppliesAt must be one of commit, proposal/],
   ['export default { id: "x", edits: [{ plan: "flushPlan", insert: "x", before: "end" }] };', /isn't an edit/],
   ['export const commits = () => process.pid > 0;', /'?process'? is not defined/],
-] as const)(
-  'carried code is located when it fails: %s',
-  longBecause('one rule has to use up its time limit'),
-  async ([source, message]) => {
-    const { code, err } = await zablab(['run', '-'], { stdin: carrying(source) });
-    expect(err).toMatch(message);
-    expect([code, /<stdin>:\d+:\d+: /.test(err)]).toEqual([2, true]);
-  },
-);
+] as const)('carried code is located when it fails: %s', async ([source, message]) => {
+  const { code, err } = await zablab(['run', '-'], { stdin: carrying(source) });
+  expect(err).toMatch(message);
+  expect([code, /<stdin>:\d+:\d+: /.test(err)]).toEqual([2, true]);
+});
 
 test("the editor checks a draft with its own code, and shows the code's errors at its key", async () => {
   const check = async (text: string) =>

@@ -8,8 +8,6 @@ import { tenthsText } from '../../../src/text/time.ts';
 import { zablab } from '../../support/command-line.ts';
 import { buildWith } from '../../support/edited-build.ts';
 import { newFolder } from '../../support/folder.ts';
-import { longBecause } from '../../support/long-test.ts';
-import { inFullRun } from '../../support/sample.ts';
 
 const hunt = (...flags: string[]) => zablab(['hunt', ...flags, ...(flags.includes('--merge') ? [] : ['--jobs', '1'])]);
 const jsonOf = async (...flags: string[]): Promise<HuntJson> => huntJson.parse(JSON.parse((await hunt(...flags, '--json')).out));
@@ -23,21 +21,17 @@ function bugFile(code: string): string {
   return file;
 }
 
-test(
-  'a rule that no run consults is inconclusive, and the suggested command finds its bug',
-  longBecause('it runs the suggested hunt too'),
-  async () => {
-    const { code, out } = await hunt('--bug', bugFile('export const exitsWhenNotTruncated = false;'), '--runs', '2');
-    expect(code).toBe(0);
-    expect(out).toMatch(/^Inconclusive: .* your change .*\nThe rule exitsWhenNotTruncated was consulted in none of 2 runs\./);
-    expect(out).not.toContain('Tested');
+test('a rule that no run consults is inconclusive, and the suggested command finds its bug', async () => {
+  const { code, out } = await hunt('--bug', bugFile('export const exitsWhenNotTruncated = false;'), '--runs', '2');
+  expect(code).toBe(0);
+  expect(out).toMatch(/^Inconclusive: .* your change .*\nThe rule exitsWhenNotTruncated was consulted in none of 2 runs\./);
+  expect(out).not.toContain('Tested');
 
-    const suggested = await jsonOf(.../zablab hunt (.*)/.exec(out)![1]!.split(' '), '--no-shrink');
-    expect(suggested).toMatchObject({ found: [{ seed: 1 }], effects: [{ rules: [{ consulted: 1 }] }], untested: [] });
-  },
-);
+  const suggested = await jsonOf(.../zablab hunt (.*)/.exec(out)![1]!.split(' '), '--no-shrink');
+  expect(suggested).toMatchObject({ found: [{ seed: 1 }], effects: [{ rules: [{ consulted: 1 }] }], untested: [] });
+});
 
-test("a rule that has an effect doesn't hide one that was never tested", longBecause('it runs the suggested hunt too'), async () => {
+test("a rule that has an effect doesn't hide one that was never tested", async () => {
   const junit = join(newFolder(), 'junit.xml');
   const bug = bugFile('export const needsSnapshotAfter = () => true, sequenceWraps = false;');
   const { code, out } = await hunt('--bug', bug, '--runs', '1', '--no-shrink', '--junit', junit);
@@ -51,25 +45,23 @@ test("a rule that has an effect doesn't hide one that was never tested", longBec
   });
 });
 
-inFullRun(() => {
-  test(
-    'a change that affects runs and survives them is tested, and its counts survive resuming and merging',
-    longBecause('it compares four hunts'),
-    async () => {
-      const bug = ['--bug', bugFile('export const needsSnapshotAfter = () => true, epochNeedsQuorum = true;'), '--no-shrink'];
-      const [early, late] = [newFolder(), newFolder()];
-      const { effects } = await jsonOf(...bug, '--runs', '2');
-      await hunt(...bug, '--runs', '1', '--out', early);
-      await hunt(...bug, '--seeds', '2..2', '--out', late);
+test(
+  'a change that affects runs and survives them is tested, and its counts survive resuming and merging',
+  { tags: ['full'] },
+  async () => {
+    const bug = ['--bug', bugFile('export const needsSnapshotAfter = () => true, epochNeedsQuorum = true;'), '--no-shrink'];
+    const [early, late] = [newFolder(), newFolder()];
+    const { effects } = await jsonOf(...bug, '--runs', '2');
+    await hunt(...bug, '--runs', '1', '--out', early);
+    await hunt(...bug, '--seeds', '2..2', '--out', late);
 
-      expect((await jsonOf('--merge', late, early, late)).effects).toEqual(effects);
-      expect((await jsonOf(...bug, '--runs', '2', '--out', early, '--resume')).effects).toEqual(effects);
-      expect((await hunt('--merge', early)).out).toMatch(
-        /^No violations found\.\nTested mine@[^]* 2 of 2 runs, and gave a different answer in 2\./,
-      );
-    },
-  );
-});
+    expect((await jsonOf('--merge', late, early, late)).effects).toEqual(effects);
+    expect((await jsonOf(...bug, '--runs', '2', '--out', early, '--resume')).effects).toEqual(effects);
+    expect((await hunt('--merge', early)).out).toMatch(
+      /^No violations found\.\nTested mine@[^]* 2 of 2 runs, and gave a different answer in 2\./,
+    );
+  },
+);
 
 test("runs that were saved without counts don't pass for runs without an effect", async () => {
   const folder = newFolder();
@@ -89,37 +81,33 @@ test("runs that were saved without counts don't pass for runs without an effect"
   expect((await hunt('--bug', 'ZOOKEEPER-3701', '--runs', '3', '--out', folder, '--resume')).out).toContain('none of the 1 counted run.');
 });
 
-inFullRun(() => {
-  test('the closing line gives the whole time', longBecause('it needs a hunt that minimizes'), async () => {
-    const folder = newFolder();
-    const { out } = await hunt('--bug', 'commit-with-minority', '--runs', '9', '--out', folder);
-    const { wallMs, wallMsTotal } = huntJson.parse(JSON.parse(readFileSync(join(folder, 'hunt.json'), 'utf8')));
-    expect(wallMsTotal).toBeGreaterThan(wallMs);
-    expect(out).toContain(`events in ${tenthsText(wallMsTotal! * 1000)}\n`);
-  });
+test('the closing line gives the whole time', { tags: ['full'] }, async () => {
+  const folder = newFolder();
+  const { out } = await hunt('--bug', 'commit-with-minority', '--runs', '9', '--out', folder);
+  const { wallMs, wallMsTotal } = huntJson.parse(JSON.parse(readFileSync(join(folder, 'hunt.json'), 'utf8')));
+  expect(wallMsTotal).toBeGreaterThan(wallMs);
+  expect(out).toContain(`events in ${tenthsText(wallMsTotal! * 1000)}\n`);
 });
 
-inFullRun(() => {
-  test('--against is inconclusive for an edit that no run reaches', longBecause('it starts another build twice'), async () => {
-    const { folder } = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false');
-    const { code, out } = await hunt('--runs', '2', '--against', folder, ...NO_WALKS);
-    expect(code).toBe(0);
-    expect(out).toMatch(/^Inconclusive: .*\nYour edit changed none of 2 runs\.[^]*SCENARIO --from-script --against /);
+test('--against is inconclusive for an edit that no run reaches', { tags: ['full'] }, async () => {
+  const { folder } = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false');
+  const { code, out } = await hunt('--runs', '2', '--against', folder, ...NO_WALKS);
+  expect(code).toBe(0);
+  expect(out).toMatch(/^Inconclusive: .*\nYour edit changed none of 2 runs\.[^]*SCENARIO --from-script --against /);
 
-    // Each of these runs ends its chunk in the other build, because it violates an invariant there.
-    const reached = await hunt(
-      'bugs/zookeeper-3701',
-      '--bug',
-      'none',
-      '--from-script',
-      '--seeds',
-      '5..6',
-      '--no-shrink',
-      '--against',
-      folder,
-    );
-    expect(reached.out).toMatch(/^No violations found\.\nYour edit changed 2 of 2 runs \(first at seed 5\)\./);
-  });
+  // Each of these runs ends its chunk in the other build, because it violates an invariant there.
+  const reached = await hunt(
+    'bugs/zookeeper-3701',
+    '--bug',
+    'none',
+    '--from-script',
+    '--seeds',
+    '5..6',
+    '--no-shrink',
+    '--against',
+    folder,
+  );
+  expect(reached.out).toMatch(/^No violations found\.\nYour edit changed 2 of 2 runs \(first at seed 5\)\./);
 });
 
 test('--against says so if the other checkout has the edit too', async () => {
@@ -128,8 +116,10 @@ test('--against says so if the other checkout has the edit too', async () => {
   expect(out).not.toContain('SCENARIO');
 });
 
-inFullRun(() => {
-  test("--against leaves out walks if the other checkout has none, because they'd pass for the edit's effect", async () => {
+test(
+  "--against leaves out walks if the other checkout has none, because they'd pass for the edit's effect",
+  { tags: ['full'] },
+  async () => {
     const { folder } = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false');
     const withoutWalks = `import { parentPort } from 'node:worker_threads';
     parentPort.on('message', ({ settings }) => parentPort.postMessage({ hashes: [settings.strategy === 'walks' ? 'crash' : '1 1'] }));`;
@@ -139,8 +129,8 @@ inFullRun(() => {
     expect(err).toContain("doesn't take walks");
     expect(JSON.parse(out).rareStates).toHaveProperty('lasting run added');
     expect(JSON.parse(out).rareStates).not.toHaveProperty('walks added');
-  });
-});
+  },
+);
 
 test('--against leaves out failing steps if the other checkout has none', async () => {
   const { folder } = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false');
@@ -153,7 +143,7 @@ test('--against leaves out failing steps if the other checkout has none', async 
   expect(JSON.parse(out).failsSteps).toBe(false);
 });
 
-test("--against refuses a folder that can't repeat the runs", longBecause('it starts another build for each refusal'), async () => {
+test("--against refuses a folder that can't repeat the runs", async () => {
   const { folder } = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false');
   const withoutHashes = "import { parentPort } from 'node:worker_threads'; parentPort.on('message', () => parentPort.postMessage({}));";
   writeFileSync(join(folder, 'dist/cli/hunt-worker.js'), withoutHashes);

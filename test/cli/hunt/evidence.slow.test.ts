@@ -6,7 +6,6 @@ import { expect, test } from 'vitest';
 import { huntJson, type HuntJson } from '../../../src/cli/hunt/json.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
-import { longBecause } from '../../support/long-test.ts';
 import { sampleOf } from '../../support/sample.ts';
 
 async function hunt(folder: string, flags: string): Promise<HuntJson> {
@@ -31,7 +30,6 @@ const RULE_BREAKERS = [
 
 test.for(sampleOf(RULE_BREAKERS, 1))(
   'a hunt extends the rule that $bug breaks into harm, and says so',
-  longBecause('it searches for harm and minimizes it'),
   async ({ bug, brokenRule, flags }) => {
     const folder = newFolder();
     const [found] = (await hunt(folder, flags)).found;

@@ -10,7 +10,6 @@ import { openRun, runToEnd } from '../../../src/simulation/run-scenario.ts';
 import { readClicks } from '../../../src/simulation/parse-line.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
-import { longBecause } from '../../support/long-test.ts';
 
 /** No strategy sets a counter, so only a hunt that keeps the script and its workload can overflow it. */
 const NEAR_LIMIT = `name: Near the limit
@@ -24,26 +23,22 @@ script:
   - workload: { clients: app, do: create -s /q/n-, rate: 2/s }
 `;
 
-test(
-  'a hunt continues a passing script with its sites and workloads, and resumes only with the same script',
-  longBecause('it hunts and minimizes'),
-  async () => {
-    const bug = ['--bug', 'sequence-number-sticks'];
-    expect((await zablab(['run', '-', ...bug], { stdin: NEAR_LIMIT })).code).toBe(0);
-    const hunt = ['hunt', '-', '--from-script', ...bug, '--runs', '10', '--jobs', '1', '--json', '--out', newFolder()];
-    const { out, err } = await zablab(hunt, { stdin: NEAR_LIMIT });
-    expect(err).not.toContain('Minimizing');
-    const [found] = huntJson.parse(JSON.parse(out)).found;
-    expect(found).toMatchObject({
-      mutations: ['sequence-number-sticks'],
-      shrunk: true,
-      repro: expect.stringContaining('sites:') as string,
-    });
-    expect(found?.account?.steps.length).toBeGreaterThan(0);
-    expect((await zablab(['replay', '-'], { stdin: found?.repro ?? '' })).code).toBe(0);
-    expect((await zablab([...hunt, '--resume'], { stdin: NEAR_LIMIT.replace('2/s', '3/s') })).err).toContain("can't resume");
-  },
-);
+test('a hunt continues a passing script with its sites and workloads, and resumes only with the same script', async () => {
+  const bug = ['--bug', 'sequence-number-sticks'];
+  expect((await zablab(['run', '-', ...bug], { stdin: NEAR_LIMIT })).code).toBe(0);
+  const hunt = ['hunt', '-', '--from-script', ...bug, '--runs', '10', '--jobs', '1', '--json', '--out', newFolder()];
+  const { out, err } = await zablab(hunt, { stdin: NEAR_LIMIT });
+  expect(err).not.toContain('Minimizing');
+  const [found] = huntJson.parse(JSON.parse(out)).found;
+  expect(found).toMatchObject({
+    mutations: ['sequence-number-sticks'],
+    shrunk: true,
+    repro: expect.stringContaining('sites:') as string,
+  });
+  expect(found?.account?.steps.length).toBeGreaterThan(0);
+  expect((await zablab(['replay', '-'], { stdin: found?.repro ?? '' })).code).toBe(0);
+  expect((await zablab([...hunt, '--resume'], { stdin: NEAR_LIMIT.replace('2/s', '3/s') })).err).toContain("can't resume");
+});
 
 test("the hunted script repeats a link's run, with its seed and clicks", () => {
   const scenario = parseScenario(NEAR_LIMIT, 'link');
@@ -52,33 +47,29 @@ test("the hunted script repeats a link's run, with its seed and clicks", () => {
   expect(runToEnd(openRun(hunted)).traceHash).toBe(runToEnd(openRun(scenario, { seed: '9', entries: readClicks(clicks) })).traceHash);
 });
 
-test(
-  "an application's counterexample names the line, carries its source, and passes with the corrected file",
-  longBecause('it hunts an application from end to end'),
-  async () => {
-    const folder = newFolder();
-    cpSync('scenarios/apps', folder, { recursive: true });
-    const program = join(folder, 'master-failover.ts');
-    const source = readFileSync(program, 'utf8');
-    writeFileSync(program, source.replace(/if \(fencing.*/, ''));
-    const out = join(folder, 'found');
-    const hunted = await zablab(['hunt', join(folder, 'master-failover.yaml'), '--runs', '60', '--jobs', '1', '--out', out]);
-    const line = source.split('\n').findIndex((each) => each.includes('zk.assert')) + 1;
-    expect(hunted.err).toMatch(/^Minimizing 1 failing run\. Ctrl-C skips/);
-    expect(hunted.out).toContain(`(I-APP)\n  journal failed an assertion at master-failover.ts:${line}`);
-    expect(hunted.out).toMatch(/The application broke its rule[^]*ZooKeeper deletes \/active[^]*Minimized .*to 1\b/);
-    // Later edits were still on their way to the journal.
-    expect(hunted.out).not.toContain('"index":5');
-    expect(hunted.out).toContain(`--program ${program}\n`);
-    const file = join(out, readdirSync(out).find((name) => name.endsWith('.yaml')) ?? '');
-    expect(readFileSync(file, 'utf8')).toMatch(/until: journal reports[^]*recover: all/);
-    const unfixed = await zablab(['run', file, '--program', program]);
-    expect(unfixed).toMatchObject({ code: 1, out: expect.stringContaining(`--program ${program}`) as string });
-    writeFileSync(program, source);
-    expect((await zablab(['run', file, '--program', program])).code).toBe(0);
-    expect((await zablab(['replay', file])).code).toBe(0);
-  },
-);
+test("an application's counterexample names the line, carries its source, and passes with the corrected file", async () => {
+  const folder = newFolder();
+  cpSync('scenarios/apps', folder, { recursive: true });
+  const program = join(folder, 'master-failover.ts');
+  const source = readFileSync(program, 'utf8');
+  writeFileSync(program, source.replace(/if \(fencing.*/, ''));
+  const out = join(folder, 'found');
+  const hunted = await zablab(['hunt', join(folder, 'master-failover.yaml'), '--runs', '60', '--jobs', '1', '--out', out]);
+  const line = source.split('\n').findIndex((each) => each.includes('zk.assert')) + 1;
+  expect(hunted.err).toMatch(/^Minimizing 1 failing run\. Ctrl-C skips/);
+  expect(hunted.out).toContain(`(I-APP)\n  journal failed an assertion at master-failover.ts:${line}`);
+  expect(hunted.out).toMatch(/The application broke its rule[^]*ZooKeeper deletes \/active[^]*Minimized .*to 1\b/);
+  // Later edits were still on their way to the journal.
+  expect(hunted.out).not.toContain('"index":5');
+  expect(hunted.out).toContain(`--program ${program}\n`);
+  const file = join(out, readdirSync(out).find((name) => name.endsWith('.yaml')) ?? '');
+  expect(readFileSync(file, 'utf8')).toMatch(/until: journal reports[^]*recover: all/);
+  const unfixed = await zablab(['run', file, '--program', program]);
+  expect(unfixed).toMatchObject({ code: 1, out: expect.stringContaining(`--program ${program}`) as string });
+  writeFileSync(program, source);
+  expect((await zablab(['run', file, '--program', program])).code).toBe(0);
+  expect((await zablab(['replay', file])).code).toBe(0);
+});
 
 test.for([
   ['hunt --from-script', 'needs a scenario'],
@@ -89,20 +80,16 @@ test.for([
   expect(await zablab(command.split(' '))).toMatchObject({ code: 2, err: expect.stringContaining(message) as string });
 });
 
-test(
-  "a hunt's directory stands for its only counterexample, and a program isn't taken for YAML",
-  longBecause("it explains an application's counterexample"),
-  async () => {
-    const folder = newFolder();
-    writeFileSync(join(folder, 'hunt.json'), '{}');
-    cpSync('test/kept/application-counterexample.yaml', join(folder, '01.yaml'));
-    expect((await zablab(['explain', folder])).out).toContain('The application broke its rule');
-    expect((await zablab(['run', folder])).out).not.toContain('Skipped');
-    cpSync(join(folder, '01.yaml'), join(folder, '02.yaml'));
-    expect((await zablab(['explain', folder])).err).toMatch(/Name one of .*01.yaml and .*02.yaml/);
-    expect((await zablab(['run', 'scenarios/apps/lock.ts'])).err).toContain('"program: lock.ts"');
-  },
-);
+test("a hunt's directory stands for its only counterexample, and a program isn't taken for YAML", async () => {
+  const folder = newFolder();
+  writeFileSync(join(folder, 'hunt.json'), '{}');
+  cpSync('test/kept/application-counterexample.yaml', join(folder, '01.yaml'));
+  expect((await zablab(['explain', folder])).out).toContain('The application broke its rule');
+  expect((await zablab(['run', folder])).out).not.toContain('Skipped');
+  cpSync(join(folder, '01.yaml'), join(folder, '02.yaml'));
+  expect((await zablab(['explain', folder])).err).toMatch(/Name one of .*01.yaml and .*02.yaml/);
+  expect((await zablab(['run', 'scenarios/apps/lock.ts'])).err).toContain('"program: lock.ts"');
+});
 
 test('a hunt says what it ignores, and checks `eventually`', async () => {
   const hunt = (key: string) =>

@@ -11,9 +11,7 @@ import { HARM_LEVELS, harmLevelOf } from '../../../src/search/hunt/harm-level.ts
 import { openRun } from '../../../src/simulation/run-scenario.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
-import { longBecause } from '../../support/long-test.ts';
 import { expectTexts } from '../../support/messages.ts';
-import { inFullRun } from '../../support/sample.ts';
 
 const ALONE = ['--jobs', '1'] as const;
 
@@ -24,117 +22,101 @@ const HUNT_SMALL = ['hunt', '-', '--strategy', 'episodes'] as const;
 /** The default hunt finds this bug at seed 11. */
 const EARLY_FIND = ['--mutate', 'ZOOKEEPER-2845', '--seeds', '11..32', '--no-shrink'] as const;
 
-test(
-  'hunt finds an injected bug, names the mutation, writes a shrunk file that replays, and exits with 1',
-  longBecause('it hunts and minimizes from end to end'),
-  async () => {
-    const out = newFolder();
-    const junit = join(out, 'junit.xml');
-    const hunted = await zablab([
-      'hunt',
-      '--mutate',
-      'ZOOKEEPER-2845',
-      '--strategy',
-      'all',
-      '--json',
-      '--out',
-      out,
-      '--junit',
-      junit,
-      ...ALONE,
-    ]);
-    expect(hunted.code).toBe(1);
-    const json = huntJson.parse(JSON.parse(hunted.out));
-    expect(json).toMatchObject({ preset: 'fixed', mutations: ['ZOOKEEPER-2845'], complete: true, canary: { found: true } });
-    const [first] = json.found;
-    expect(first).toMatchObject({ mutation: 'ZOOKEEPER-2845', shrunk: true, runsToFind: json.runs });
-    expect(first?.deviations).toBeLessThanOrEqual(12);
-    expect(json.firstSync?.runs).toBeLessThanOrEqual(json.runs);
-    const file = readdirSync(out).find((name) => name.endsWith('.yaml')) ?? '';
-    expect(readFileSync(join(out, file), 'utf8')).toBe(first?.repro);
-    expect(readFileSync(junit, 'utf8')).toContain(`<failure type="${first?.property}"`);
-    expect(await zablab(['replay', join(out, file)])).toMatchObject({ code: 0, out: expect.stringContaining('Reproduced ') });
-  },
-);
+test('hunt finds an injected bug, names the mutation, writes a shrunk file that replays, and exits with 1', async () => {
+  const out = newFolder();
+  const junit = join(out, 'junit.xml');
+  const hunted = await zablab([
+    'hunt',
+    '--mutate',
+    'ZOOKEEPER-2845',
+    '--strategy',
+    'all',
+    '--json',
+    '--out',
+    out,
+    '--junit',
+    junit,
+    ...ALONE,
+  ]);
+  expect(hunted.code).toBe(1);
+  const json = huntJson.parse(JSON.parse(hunted.out));
+  expect(json).toMatchObject({ preset: 'fixed', mutations: ['ZOOKEEPER-2845'], complete: true, canary: { found: true } });
+  const [first] = json.found;
+  expect(first).toMatchObject({ mutation: 'ZOOKEEPER-2845', shrunk: true, runsToFind: json.runs });
+  expect(first?.deviations).toBeLessThanOrEqual(12);
+  expect(json.firstSync?.runs).toBeLessThanOrEqual(json.runs);
+  const file = readdirSync(out).find((name) => name.endsWith('.yaml')) ?? '';
+  expect(readFileSync(join(out, file), 'utf8')).toBe(first?.repro);
+  expect(readFileSync(junit, 'utf8')).toContain(`<failure type="${first?.property}"`);
+  expect(await zablab(['replay', join(out, file)])).toMatchObject({ code: 0, out: expect.stringContaining('Reproduced ') });
+});
 
-test(
-  'hunt --preset reports each bug once, named after the mutations in its counterexample',
-  longBecause("it minimizes several of a release's bugs"),
-  async () => {
-    const folder = newFolder();
-    const { out } = await zablab([
-      'hunt',
-      '--preset',
-      '3.6.2',
-      '--strategy',
-      'mixed',
-      '--seeds',
-      '1..3',
-      '--json',
-      '--out',
-      folder,
-      ...ALONE,
-    ]);
-    const { found } = huntJson.parse(JSON.parse(out));
-    expect(found.length).toBeGreaterThan(1);
-    const needed = found.map(({ property, mutations }) => `${property} ${mutations.join()}`);
-    expect(new Set(needed).size).toBe(found.length);
-    const inFiles = found.map(({ repro }) => openRun(parseScenario(repro, 'found.yaml')).mutations.map(({ id }) => id));
-    expect(inFiles).toEqual(found.map(({ mutations }) => mutations));
-    const report = (await zablab(['hunt', '--merge', folder, '--level', 'detail'])).out;
-    const brief = (await zablab(['hunt', '--merge', folder])).out.split('\n');
-    expect(brief[0]).toMatch(/^Found \d+ of the \d+ known bugs in 3\.6\.2/);
-    expect(brief.length).toBeLessThan(found.length + 15);
-    const listed = brief.flatMap((line) => found.find(({ mutation }) => line.startsWith(`  ${mutation}:`)) ?? []);
-    expect(listed).toHaveLength(found.length);
-    const ranks = listed.map((each) => HARM_LEVELS.indexOf(harmLevelOf(each)));
-    expect(new Set(ranks).size).toBeGreaterThan(1);
-    expect(ranks).toEqual(ranks.toSorted((a, b) => a - b));
-    const { missed = [] } = huntJson.parse(JSON.parse(out));
-    expect([...new Set([...missed, ...inFiles.flat()])].toSorted()).toEqual(
-      presetMutations('3.6.2')
-        ?.map(({ id }) => id)
-        .toSorted(),
-    );
-    expect(missed.filter((id) => inFiles.flat().includes(id) || !report.includes(id))).toEqual([]);
-  },
-);
+test('hunt --preset reports each bug once, named after the mutations in its counterexample', async () => {
+  const folder = newFolder();
+  const { out } = await zablab([
+    'hunt',
+    '--preset',
+    '3.6.2',
+    '--strategy',
+    'mixed',
+    '--seeds',
+    '1..3',
+    '--json',
+    '--out',
+    folder,
+    ...ALONE,
+  ]);
+  const { found } = huntJson.parse(JSON.parse(out));
+  expect(found.length).toBeGreaterThan(1);
+  const needed = found.map(({ property, mutations }) => `${property} ${mutations.join()}`);
+  expect(new Set(needed).size).toBe(found.length);
+  const inFiles = found.map(({ repro }) => openRun(parseScenario(repro, 'found.yaml')).mutations.map(({ id }) => id));
+  expect(inFiles).toEqual(found.map(({ mutations }) => mutations));
+  const report = (await zablab(['hunt', '--merge', folder, '--level', 'detail'])).out;
+  const brief = (await zablab(['hunt', '--merge', folder])).out.split('\n');
+  expect(brief[0]).toMatch(/^Found \d+ of the \d+ known bugs in 3\.6\.2/);
+  expect(brief.length).toBeLessThan(found.length + 15);
+  const listed = brief.flatMap((line) => found.find(({ mutation }) => line.startsWith(`  ${mutation}:`)) ?? []);
+  expect(listed).toHaveLength(found.length);
+  const ranks = listed.map((each) => HARM_LEVELS.indexOf(harmLevelOf(each)));
+  expect(new Set(ranks).size).toBeGreaterThan(1);
+  expect(ranks).toEqual(ranks.toSorted((a, b) => a - b));
+  const { missed = [] } = huntJson.parse(JSON.parse(out));
+  expect([...new Set([...missed, ...inFiles.flat()])].toSorted()).toEqual(
+    presetMutations('3.6.2')
+      ?.map(({ id }) => id)
+      .toSorted(),
+  );
+  expect(missed.filter((id) => inFiles.flat().includes(id) || !report.includes(id))).toEqual([]);
+});
 
-test(
-  'shards run different seeds, and --merge counts each chunk once',
-  longBecause('it needs two chunks, and runs them twice'),
-  async () => {
-    const [one, two, all] = [newFolder(), newFolder(), newFolder()];
-    const hunt = (...more: string[]): Promise<unknown> => zablab(['hunt', '--seeds', '1..18', '--strategy', 'episodes', ...ALONE, ...more]);
-    await hunt('--shard', '1/2', '--out', one);
-    await hunt('--shard', '2/2', '--out', two);
-    await hunt('--out', all);
-    const merge = async (...folders: string[]) => huntJson.parse(JSON.parse((await zablab(['hunt', '--json', '--merge', ...folders])).out));
-    const [both, twice, whole] = [await merge(one, two), await merge(one, two, one), await merge(all)];
-    expect(both.runs).toBe(18);
-    const figures = ({ runs, events, coverage, faults, syncs, found }: typeof both) => ({ runs, events, coverage, faults, syncs, found });
-    expect(figures(both)).toEqual(figures(whole));
-    expect(figures(twice)).toEqual(figures(both));
-    expect((await zablab(['hunt', '--merge', one, join(one, 'nowhere')])).code).toBe(2);
-  },
-);
+test('shards run different seeds, and --merge counts each chunk once', async () => {
+  const [one, two, all] = [newFolder(), newFolder(), newFolder()];
+  const hunt = (...more: string[]): Promise<unknown> => zablab(['hunt', '--seeds', '1..18', '--strategy', 'episodes', ...ALONE, ...more]);
+  await hunt('--shard', '1/2', '--out', one);
+  await hunt('--shard', '2/2', '--out', two);
+  await hunt('--out', all);
+  const merge = async (...folders: string[]) => huntJson.parse(JSON.parse((await zablab(['hunt', '--json', '--merge', ...folders])).out));
+  const [both, twice, whole] = [await merge(one, two), await merge(one, two, one), await merge(all)];
+  expect(both.runs).toBe(18);
+  const figures = ({ runs, events, coverage, faults, syncs, found }: typeof both) => ({ runs, events, coverage, faults, syncs, found });
+  expect(figures(both)).toEqual(figures(whole));
+  expect(figures(twice)).toEqual(figures(both));
+  expect((await zablab(['hunt', '--merge', one, join(one, 'nowhere')])).code).toBe(2);
+});
 
-test(
-  'hunt --merge counts overlapping seeds once, and distinguishes a partial hunt from a complete one',
-  longBecause('it needs several hunts of two chunks'),
-  async () => {
-    const [some, more, part, small] = [newFolder(), newFolder(), newFolder(), newFolder()];
-    const hunt = (out: string, ...argv: string[]) => zablab(['hunt', '--strategy', 'pct', ...ALONE, '--out', out, ...argv], SMALL);
-    await hunt(some, '-', '--seeds', '1..20');
-    await hunt(more, '-', '--seeds', '1..24');
-    await hunt(part, '-', '--seeds', '1..32', '--shard', '2/2');
-    await hunt(small, 'failures/leader-crash', '--seeds', '1..2');
-    const merge = async (...folders: string[]) => zablab(['hunt', '--json', '--merge', ...folders]);
-    expect(JSON.parse((await merge(some, more)).out)).toMatchObject({ runs: 24, complete: true, seeds: { first: 1, last: 24 } });
-    expect(JSON.parse((await merge(part)).out)).toMatchObject({ runs: 16, complete: false });
-    expect(await merge(some, small)).toMatchObject({ code: 2, err: expect.stringContaining('different settings') });
-  },
-);
+test('hunt --merge counts overlapping seeds once, and distinguishes a partial hunt from a complete one', async () => {
+  const [some, more, part, small] = [newFolder(), newFolder(), newFolder(), newFolder()];
+  const hunt = (out: string, ...argv: string[]) => zablab(['hunt', '--strategy', 'pct', ...ALONE, '--out', out, ...argv], SMALL);
+  await hunt(some, '-', '--seeds', '1..20');
+  await hunt(more, '-', '--seeds', '1..24');
+  await hunt(part, '-', '--seeds', '1..32', '--shard', '2/2');
+  await hunt(small, 'failures/leader-crash', '--seeds', '1..2');
+  const merge = async (...folders: string[]) => zablab(['hunt', '--json', '--merge', ...folders]);
+  expect(JSON.parse((await merge(some, more)).out)).toMatchObject({ runs: 24, complete: true, seeds: { first: 1, last: 24 } });
+  expect(JSON.parse((await merge(part)).out)).toMatchObject({ runs: 16, complete: false });
+  expect(await merge(some, small)).toMatchObject({ code: 2, err: expect.stringContaining('different settings') });
+});
 
 test('hunt --merge reports the worst canary result and keeps unknown bugs separate', async () => {
   const hunted = newFolder();
@@ -233,7 +215,7 @@ test('hunt accepts a standalone server and a client with its own server list', a
   expect(alone).toMatchObject({ code: 0, err: '' });
 });
 
-test('hunt --resume gets the same results as an uninterrupted hunt', longBecause('it needs two chunks, and runs them twice'), async () => {
+test('hunt --resume gets the same results as an uninterrupted hunt', async () => {
   const [part, whole] = [newFolder(), newFolder()];
   const hunt = (out: string, seeds: string, ...argv: string[]) =>
     zablab(['hunt', '--strategy', 'pct', '--seeds', seeds, '--json', ...ALONE, '--out', out, ...argv]);
@@ -263,7 +245,7 @@ test('hunt refuses to overwrite a directory that holds an earlier hunt', async (
   expect(readFileSync(join(out, 'hunt.json'), 'utf8')).toBe('precious');
 });
 
-test('hunt saves its counterexamples on SIGTERM', longBecause('it hunts a release in a new process'), async () => {
+test('hunt saves its counterexamples on SIGTERM', async () => {
   const out = newFolder();
   const argv = ['hunt', '--preset', '3.6.2', '--budget', '10min', '--jobs', '1', '--out', out];
   const child = spawn(process.execPath, ['src/cli/zablab.mjs', ...argv], { stdio: 'ignore' });
@@ -276,7 +258,7 @@ test('hunt saves its counterexamples on SIGTERM', longBecause('it hunts a releas
   expect(found.map(({ repro }) => repro)).toEqual(files());
 });
 
-test('hunt skips and lists seeds that crash every worker thread', longBecause('it starts several threads'), () => {
+test('hunt skips and lists seeds that crash every worker thread', () => {
   const deadly = `
     import { parentPort } from 'node:worker_threads';
     const on = parentPort?.on;
@@ -293,17 +275,15 @@ test('hunt skips and lists seeds that crash every worker thread', longBecause('i
   expect(status).toBe(1);
 });
 
-inFullRun(() => {
-  test('hunt gets the same results with two worker threads as with one job', async () => {
-    const argv = ['hunt', '--json', '--seeds', '1..18', '--strategy', 'episodes'];
-    const { stdout } = spawnSync(process.execPath, ['src/cli/zablab.mjs', ...argv, '--jobs', '2'], { encoding: 'utf8' });
-    const [both, one] = [stdout, (await zablab([...argv, ...ALONE])).out].map((text) => {
-      const { chunks, runs, events, coverage, canary } = huntJson.parse(JSON.parse(text));
-      return { chunks: chunks.map((chunk) => ({ ...chunk, wallMs: 0, build: '' })), runs, events, coverage, canary };
-    });
-    expect(both?.chunks).toHaveLength(2);
-    expect(both).toEqual(one);
+test('hunt gets the same results with two worker threads as with one job', { tags: ['full'] }, async () => {
+  const argv = ['hunt', '--json', '--seeds', '1..18', '--strategy', 'episodes'];
+  const { stdout } = spawnSync(process.execPath, ['src/cli/zablab.mjs', ...argv, '--jobs', '2'], { encoding: 'utf8' });
+  const [both, one] = [stdout, (await zablab([...argv, ...ALONE])).out].map((text) => {
+    const { chunks, runs, events, coverage, canary } = huntJson.parse(JSON.parse(text));
+    return { chunks: chunks.map((chunk) => ({ ...chunk, wallMs: 0, build: '' })), runs, events, coverage, canary };
   });
+  expect(both?.chunks).toHaveLength(2);
+  expect(both).toEqual(one);
 });
 
 test('hunt uses the ensemble and mutations of a scenario file', async () => {
@@ -314,19 +294,15 @@ test('hunt uses the ensemble and mutations of a scenario file', async () => {
   expect(json.found[0]?.repro).toContain('alice');
 });
 
-test(
-  "hunt's text output names each bug, the invariant it violates, and the command to watch it",
-  longBecause('it explains its counterexample'),
-  async () => {
-    const out = newFolder();
-    const hunted = await zablab(['hunt', ...EARLY_FIND, '--out', out, ...ALONE]);
-    const [title, ...rest] = hunted.out.split('\n');
-    const [, file = ''] = /zablab page (\S+)/.exec(rest.join('\n')) ?? [];
-    expect(hunted.out).toMatch(/^[A-Z].* \(I-[A-Z]+\)\n[^]*Cause: ZOOKEEPER-2845: /);
-    expect((await zablab(['explain', file])).out).toContain('ZOOKEEPER-2845');
-    expect((await zablab(['hunt', '--merge', out])).out).toContain(title);
-  },
-);
+test("hunt's text output names each bug, the invariant it violates, and the command to watch it", async () => {
+  const out = newFolder();
+  const hunted = await zablab(['hunt', ...EARLY_FIND, '--out', out, ...ALONE]);
+  const [title, ...rest] = hunted.out.split('\n');
+  const [, file = ''] = /zablab page (\S+)/.exec(rest.join('\n')) ?? [];
+  expect(hunted.out).toMatch(/^[A-Z].* \(I-[A-Z]+\)\n[^]*Cause: ZOOKEEPER-2845: /);
+  expect((await zablab(['explain', file])).out).toContain('ZOOKEEPER-2845');
+  expect((await zablab(['hunt', '--merge', out])).out).toContain(title);
+});
 
 test("hunt's text output says when Ctrl-C interrupted it", async () => {
   const { out } = await zablab([...HUNT_SMALL, ...ALONE], { ...SMALL, interruptAfter: 0 });
@@ -339,7 +315,7 @@ test('Ctrl-C stops hunt with partial results and exit code 130', async () => {
   expect(huntJson.parse(JSON.parse(out))).toMatchObject({ complete: false, runs: 48 });
 });
 
-test('a bare number in --seeds is one seed, and the hunt says so before its verdict', longBecause('it runs three hunts'), async () => {
+test('a bare number in --seeds is one seed, and the hunt says so before its verdict', async () => {
   const hunt = (...flags: string[]) => zablab(['hunt', '--jobs', '1', '--quiet', ...flags]);
   const verdict = "No violations found.\nTested this build's servers. 1 run found nothing, but other seeds might.\n";
   const notice = 'Ran only seed 10000. For 10,000 runs, use `--seeds 1..10000` or `--runs 10000`.\n';

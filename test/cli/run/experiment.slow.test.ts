@@ -12,7 +12,6 @@ import { runJson, runsJson } from '../../../src/cli/run/run-json.ts';
 import { runExperiment } from '../../../src/index.ts';
 import { zablab, type Ran } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
-import { longBecause } from '../../support/long-test.ts';
 import { sampleOf } from '../../support/sample.ts';
 
 const TEXT = readFileSync('test/kept/experiment.yaml', 'utf8');
@@ -30,25 +29,21 @@ function built(...argv: string[]): Ran {
   return { code: status ?? -1, out: stdout, err: stderr };
 }
 
-test(
-  'any number of jobs gives the same table, CSV, and plot, and so does the library',
-  longBecause('each worker thread compiles the simulator'),
-  async () => {
-    // The library runs one job, so CI starts the command only with three.
-    const [three, ...others] = sampleOf(['3', '1'], 1).map((jobs) => ({
-      ...built('run', 'x.yaml', '--jobs', jobs, '--csv', 'x.csv', '--plot', 'x.svg'),
-      files: ['x.csv', 'x.svg'].map((name) => readFileSync(join(folder, name), 'utf8')),
-    }));
-    for (const other of others) expect(other).toEqual(three);
-    expect(three).toMatchObject({ code: 1, err: '' });
-    await expect(three!.out).toMatchFileSnapshot('../../golden/cli/run-experiment.txt');
-    const result = await runExperiment(TEXT);
-    expect([result.csv(), result.svg()]).toEqual(three!.files);
-    expect(result.svg()).toMatch(/Paused: s3[^]*becomes the leader[^]*Confirmed after/);
-  },
-);
+test('any number of jobs gives the same table, CSV, and plot, and so does the library', async () => {
+  // The library runs one job, so CI starts the command only with three.
+  const [three, ...others] = sampleOf(['3', '1'], 1).map((jobs) => ({
+    ...built('run', 'x.yaml', '--jobs', jobs, '--csv', 'x.csv', '--plot', 'x.svg'),
+    files: ['x.csv', 'x.svg'].map((name) => readFileSync(join(folder, name), 'utf8')),
+  }));
+  for (const other of others) expect(other).toEqual(three);
+  expect(three).toMatchObject({ code: 1, err: '' });
+  await expect(three!.out).toMatchFileSnapshot('../../golden/cli/run-experiment.txt');
+  const result = await runExperiment(TEXT);
+  expect([result.csv(), result.svg()]).toEqual(three!.files);
+  expect(result.svg()).toMatch(/Paused: s3[^]*becomes the leader[^]*Confirmed after/);
+});
 
-test('the command beside each run repeats exactly that run', longBecause('each worker thread compiles the simulator'), async () => {
+test('the command beside each run repeats exactly that run', async () => {
   const { runs } = experimentJson.parse(JSON.parse(built('run', 'x.yaml', '--json', '--preset', '3.9.1', '--seeds', '5..6').out));
   expect(new Set(runs.map(({ traceHash }) => traceHash)).size).toBe(4);
   for (const { replay, traceHash, measurements, ok } of runs) {
@@ -58,13 +53,13 @@ test('the command beside each run repeats exactly that run', longBecause('each w
   }
 });
 
-test("a folder's experiments run in full, and count as one result each", longBecause('each worker thread compiles the simulator'), () => {
+test("a folder's experiments run in full, and count as one result each", () => {
   const { code, out } = built('run', '.', '--json', '--set', 'fault=kill');
   const { runs, experiments } = runsJson.parse(JSON.parse(out));
   expect([code, runs.length, experiments.map((each) => each.runs.length)]).toEqual([0, 0, [3]]);
 });
 
-test('Ctrl-C prints the runs so far, spread evenly over the settings', longBecause('it starts a process and its threads'), async () => {
+test('Ctrl-C prints the runs so far, spread evenly over the settings', async () => {
   for (let waitMs = 1500; ; waitMs *= 2) {
     const child = spawn(process.execPath, [LAUNCHER, 'run', 'x.yaml', '--seeds', '1..50000', '--jobs', '1', '--json'], { cwd: folder });
     let out = '';
@@ -100,16 +95,12 @@ test.for([
   expect([code, out]).toEqual([2, '']);
 });
 
-test(
-  "the library stops when it's told to, and each run's scenario opens as a link",
-  longBecause("it runs a kept experiment's scenario three times"),
-  async () => {
-    const stop = new AbortController();
-    const onProgress = (done: number): void => (done === 2 ? stop.abort() : undefined);
-    const { complete, runs } = await runExperiment(TEXT, { seeds: '4..9', signal: stop.signal, onProgress });
-    expect([complete, runs.map(({ values, seed }) => `${values['fault']} ${seed}`)]).toEqual([false, ['kill 4', 'pause 4']]);
-    const { scenario, traceHash } = runs[1]!;
-    const { out } = await zablab(['run', `#t=${deflateRawSync(scenario).toString('base64url')}`, '--json']);
-    expect(JSON.parse(out)).toMatchObject({ seed: '4', traceHash });
-  },
-);
+test("the library stops when it's told to, and each run's scenario opens as a link", async () => {
+  const stop = new AbortController();
+  const onProgress = (done: number): void => (done === 2 ? stop.abort() : undefined);
+  const { complete, runs } = await runExperiment(TEXT, { seeds: '4..9', signal: stop.signal, onProgress });
+  expect([complete, runs.map(({ values, seed }) => `${values['fault']} ${seed}`)]).toEqual([false, ['kill 4', 'pause 4']]);
+  const { scenario, traceHash } = runs[1]!;
+  const { out } = await zablab(['run', `#t=${deflateRawSync(scenario).toString('base64url')}`, '--json']);
+  expect(JSON.parse(out)).toMatchObject({ seed: '4', traceHash });
+});

@@ -9,7 +9,6 @@ import { blocksOf, commandsOf } from '../../manual/blocks.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 import { repeats } from '../../support/sample.ts';
-import { longBecause } from '../../support/long-test.ts';
 
 const COMMAND = resolve('src/cli/zablab.mjs');
 const FOLLOWER_RESTART = `timing: realistic
@@ -28,25 +27,21 @@ function projectOf(texts: readonly string[]) {
 /** Returns Node's flags for running this code whenever the command starts a thread. */
 const onThread = (code: string): string[] => ['--import', `data:text/javascript,process.on('worker', () => ${code})`];
 
-test(
-  "the guide's recipe for CI passes the guides' correct scenarios, all on one thread",
-  longBecause("it runs all of the guides' scenarios"),
-  () => {
-    const blocks = ['docs/scenarios.md', 'docs/tutorial.md'].flatMap(blocksOf);
-    const correct = blocks.flatMap(({ file, code }) => (file?.endsWith('.yaml') === true && file !== 'tests/failover.yaml' ? code : []));
-    const recipe = blocks.flatMap(({ code }) => commandsOf(code)).find(({ command }) => command.includes('--junit'))!;
-    const { cwd, junit } = projectOf([...correct, FOLLOWER_RESTART]);
+test("the guide's recipe for CI passes the guides' correct scenarios, all on one thread", () => {
+  const blocks = ['docs/scenarios.md', 'docs/tutorial.md'].flatMap(blocksOf);
+  const correct = blocks.flatMap(({ file, code }) => (file?.endsWith('.yaml') === true && file !== 'tests/failover.yaml' ? code : []));
+  const recipe = blocks.flatMap(({ code }) => commandsOf(code)).find(({ command }) => command.includes('--junit'))!;
+  const { cwd, junit } = projectOf([...correct, FOLLOWER_RESTART]);
 
-    const command = recipe.command.replace('1..20', `1..${repeats(20, 4)}`);
-    const words = [...onThread("console.error('thread')"), COMMAND, ...command.split(' ').slice(2), '--jobs', '1'];
-    const { status, stdout, stderr } = spawnSync(process.execPath, words, { cwd, encoding: 'utf8' });
+  const command = recipe.command.replace('1..20', `1..${repeats(20, 4)}`);
+  const words = [...onThread("console.error('thread')"), COMMAND, ...command.split(' ').slice(2), '--jobs', '1'];
+  const { status, stdout, stderr } = spawnSync(process.execPath, words, { cwd, encoding: 'utf8' });
 
-    expect(correct.length).toBeGreaterThan(3);
-    expect(status, stdout).toBe(0);
-    expect(stderr.match(/^thread$/gm)).toHaveLength(1);
-    expect(readFileSync(junit, 'utf8')).toContain(`tests="${correct.length + 1}" failures="0"`);
-  },
-);
+  expect(correct.length).toBeGreaterThan(3);
+  expect(status, stdout).toBe(0);
+  expect(stderr.match(/^thread$/gm)).toHaveLength(1);
+  expect(readFileSync(junit, 'utf8')).toContain(`tests="${correct.length + 1}" failures="0"`);
+});
 
 test('an interrupted suite replaces the report with its results so far, and skips the rest', async () => {
   const { tests, junit } = projectOf(['expect: [s1 is down]', 'name: b', 'name: c']);

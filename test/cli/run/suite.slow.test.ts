@@ -7,7 +7,6 @@ import { expect, test } from 'vitest';
 import { escapeXml } from '../../../src/base/xml.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
-import { longBecause } from '../../support/long-test.ts';
 import { sampleOf } from '../../support/sample.ts';
 
 const FAILOVER = `clients: [alice]
@@ -37,55 +36,47 @@ function runBuilt(...words: string[]) {
 const flatten = (text: string) => text.replaceAll(/\s+/g, ' ');
 const whyOf = async (stdin: string) => flatten((await zablab(['run', '-'], { stdin })).out);
 
-test(
-  "a folder, many seeds, and JUnit have a single run's block, which that run prints once",
-  longBecause("several seeds need the built command's worker threads"),
-  async () => {
-    const folder = folderOf(FAILOVER);
-    const [file, junit] = [join(folder, '0.yaml'), join(newFolder(), 'out.xml')];
-    const { out: single } = await zablab(['run', file, '--seed', '2']);
-    const block = flatten(/^✗ [^]*?(?=\n\nFAILED)/m.exec(single)![0]);
-    expect(block).toMatch(/Expected ok, but got CONNECTIONLOSS Why\? .* Also failed: \/a = 2 on leader \(line 3\): False at the end/);
-    expect(single).toMatch(/^FAILED: 2 of 4 expectations, on lines 2 and 3\.\n\n/);
+test("a folder, many seeds, and JUnit have a single run's block, which that run prints once", async () => {
+  const folder = folderOf(FAILOVER);
+  const [file, junit] = [join(folder, '0.yaml'), join(newFolder(), 'out.xml')];
+  const { out: single } = await zablab(['run', file, '--seed', '2']);
+  const block = flatten(/^✗ [^]*?(?=\n\nFAILED)/m.exec(single)![0]);
+  expect(block).toMatch(/Expected ok, but got CONNECTIONLOSS Why\? .* Also failed: \/a = 2 on leader \(line 3\): False at the end/);
+  expect(single).toMatch(/^FAILED: 2 of 4 expectations, on lines 2 and 3\.\n\n/);
 
-    const commands = [
-      [folder, '--seeds', '2..3', '--junit', junit],
-      [folder, '--seed', '2'],
-      [file, '--seeds', '2..3'],
-    ];
-    for (const words of sampleOf(commands, 1)) {
-      const { code, out } = runBuilt(...words);
-      expect([code, flatten(out)]).toEqual([1, expect.stringContaining(`${block} To watch: zablab page ${file} --seed 2`)]);
-    }
-    expect(flatten(readFileSync(junit, 'utf8'))).toContain(` of 2 runs. With seed 2: ${escapeXml(block)}`);
-  },
-);
+  const commands = [
+    [folder, '--seeds', '2..3', '--junit', junit],
+    [folder, '--seed', '2'],
+    [file, '--seeds', '2..3'],
+  ];
+  for (const words of sampleOf(commands, 1)) {
+    const { code, out } = runBuilt(...words);
+    expect([code, flatten(out)]).toEqual([1, expect.stringContaining(`${block} To watch: zablab page ${file} --seed 2`)]);
+  }
+  expect(flatten(readFileSync(junit, 'utf8'))).toContain(` of 2 runs. With seed 2: ${escapeXml(block)}`);
+});
 
-test(
-  "a failure that only other seeds have gets its line, values, and command, and a single run's block in JUnit",
-  longBecause("several seeds need the built command's worker threads"),
-  async () => {
-    const folder = folderOf(FAILOVER.replace('kill:', 'check: /a exists on all, kill:'));
-    const [file, junit] = [join(folder, '0.yaml'), join(newFolder(), 'out.xml')];
-    const { out } = runBuilt(folder, '--seeds', '1..2', '--preset', '3.8.4', '--junit', junit);
+test("a failure that only other seeds have gets its line, values, and command, and a single run's block in JUnit", async () => {
+  const folder = folderOf(FAILOVER.replace('kill:', 'check: /a exists on all, kill:'));
+  const [file, junit] = [join(folder, '0.yaml'), join(newFolder(), 'out.xml')];
+  const { out } = runBuilt(folder, '--seeds', '1..2', '--preset', '3.8.4', '--junit', junit);
 
-    expect(out.match(/Why\?/g)).toHaveLength(1);
-    expect(flatten(out)).toContain(
-      `in 1 run. With seed 2: ✗ alice: set /a 2 (line 2): Expected ok, but got CONNECTIONLOSS To watch: zablab page ${file} --seed 2`,
-    );
+  expect(out.match(/Why\?/g)).toHaveLength(1);
+  expect(flatten(out)).toContain(
+    `in 1 run. With seed 2: ✗ alice: set /a 2 (line 2): Expected ok, but got CONNECTIONLOSS To watch: zablab page ${file} --seed 2`,
+  );
 
-    const { out: single } = await zablab(['run', file, '--seed', '2', '--preset', '3.8.4']);
-    const block = flatten(/^✗ [^]*?(?=\n\nFAILED)/m.exec(single)![0]);
-    expect(flatten(readFileSync(junit, 'utf8'))).toContain(escapeXml(block));
-  },
-);
+  const { out: single } = await zablab(['run', file, '--seed', '2', '--preset', '3.8.4']);
+  const block = flatten(/^✗ [^]*?(?=\n\nFAILED)/m.exec(single)![0]);
+  expect(flatten(readFileSync(junit, 'utf8'))).toContain(escapeXml(block));
+});
 
 test('the failing runs of many settings add up', () => {
   const { out } = runBuilt(folderOf('expect: [s1 is down]'), '--seeds', '1..2', '--preset', '3.8.3,3.8.4,3.9.4,3.9.5', '--quiet');
   expect(out).toMatch(/Fails in 8 of 8 runs: (2 with preset=\S+, ){3}and 2 with other settings\./);
 });
 
-test("one file's result names every release that fails", longBecause("several seeds need the built command's worker threads"), () => {
+test("one file's result names every release that fails", () => {
   const { out } = runBuilt(join(folderOf(FAILOVER), '0.yaml'), '--seeds', '1..2', '--preset', '3.8.4,3.9.5');
   expect(out).toContain('Seed 2 fails with preset=3.8.4. Runs also fail with preset=3.9.5.');
 });
@@ -120,7 +111,7 @@ test.for(['nope', '3.8.4,nope'])('--preset %s is reported once', async (preset) 
   expect([code, out, err.match(/unknown preset "nope"/g)?.length]).toEqual([2, '', 1]);
 });
 
-test("a folder's sweep tries lasting crashes only on request", longBecause('it runs two sweeps'), async () => {
+test("a folder's sweep tries lasting crashes only on request", async () => {
   const sweep = ['hunt', folderOf(ONE_SERVER, 'name: No script'), '--sweep', '--seeds', '1..1'];
 
   const usual = await zablab(sweep);

@@ -8,7 +8,6 @@ import { runWithTimeout } from '../../../src/cli/workers/watchdog.ts';
 import { loadFueledSandbox } from '../../../src/lab/sandbox/fueled-sandbox.ts';
 import { makeSeedRunner } from '../../../src/search/hunt/campaign.ts';
 import { memoryTerminal } from '../../support/command-line.ts';
-import { longBecause } from '../../support/long-test.ts';
 import { sampleOf } from '../../support/sample.ts';
 
 const OWN_RULE = `mutations: mine
@@ -20,15 +19,11 @@ code:
     };
 `;
 
-test(
-  "a rule's earlier calls don't use up the steps of later ones",
-  longBecause('its calls have to add up to over 100 million steps'),
-  async () => {
-    const code = (await loadFueledSandbox())('export const echo = (n) => { for (let i = 0; i < 450000; i++); return n; };', 'mine.ts');
-    const numbers = Array.from({ length: 250 }, (_, n) => n);
-    expect(numbers.map((n) => code.call('echo', [n]))).toEqual(numbers);
-  },
-);
+test("a rule's earlier calls don't use up the steps of later ones", async () => {
+  const code = (await loadFueledSandbox())('export const echo = (n) => { for (let i = 0; i < 450000; i++); return n; };', 'mine.ts');
+  const numbers = Array.from({ length: 250 }, (_, n) => n);
+  expect(numbers.map((n) => code.call('echo', [n]))).toEqual(numbers);
+});
 
 test('an interrupted call leaves nothing behind in the sandbox', async () => {
   const source = 'let depth = 0; export const nest = () => { depth++; for (let i = 0; i < 20000; i++); return depth--; };';
@@ -46,25 +41,21 @@ test('an interrupted call leaves nothing behind in the sandbox', async () => {
 test.for([
   ["the user's own rule", '-'],
   ['an application', 'apps/master-failover'],
-])(
-  'with %s, seeds give the same runs in any order, and after interruptions',
-  longBecause('it repeats each run after an interrupted one'),
-  async ([, named]) => {
-    const { base } = await readHuntTarget(named, {}, null, memoryTerminal({ out: '', err: '' }, { stdin: OWN_RULE }));
-    const runSeed = makeSeedRunner(parseHuntOptions({}, base).settings);
-    const summarize = (seed: number) => {
-      const { result, find } = runSeed(seed);
-      return { events: result.events, coverage: [...result.coverage], find };
-    };
-    const seeds = sampleOf([1, 2, 3, 4], 2);
-    const inOrder = new Map(seeds.map((seed) => [seed, summarize(seed)]));
+])('with %s, seeds give the same runs in any order, and after interruptions', async ([, named]) => {
+  const { base } = await readHuntTarget(named, {}, null, memoryTerminal({ out: '', err: '' }, { stdin: OWN_RULE }));
+  const runSeed = makeSeedRunner(parseHuntOptions({}, base).settings);
+  const summarize = (seed: number) => {
+    const { result, find } = runSeed(seed);
+    return { events: result.events, coverage: [...result.coverage], find };
+  };
+  const seeds = sampleOf([1, 2, 3, 4], 2);
+  const inOrder = new Map(seeds.map((seed) => [seed, summarize(seed)]));
 
-    let otherSeed = 100;
-    for (const seed of fc.sample(fc.shuffledSubarray(seeds, { minLength: seeds.length }), 2).flat()) {
-      runWithTimeout(20 * seed, () => {
-        for (;;) runSeed(++otherSeed);
-      });
-      expect(summarize(seed)).toEqual(inOrder.get(seed));
-    }
-  },
-);
+  let otherSeed = 100;
+  for (const seed of fc.sample(fc.shuffledSubarray(seeds, { minLength: seeds.length }), 2).flat()) {
+    runWithTimeout(20 * seed, () => {
+      for (;;) runSeed(++otherSeed);
+    });
+    expect(summarize(seed)).toEqual(inOrder.get(seed));
+  }
+});

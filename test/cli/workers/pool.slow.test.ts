@@ -7,7 +7,6 @@ import { openWorkerPool, type WorkerPool } from '../../../src/cli/workers/pool.t
 import type { HuntTask } from '../../../src/cli/workers/hunt-chunk.ts';
 import { NODE_CHUNK_HOST } from '../../../src/cli/workers/watchdog.ts';
 import { runChunk, type ChunkReport } from '../../../src/search/hunt/chunk.ts';
-import { longBecause } from '../../support/long-test.ts';
 
 const script = pathToFileURL('dist/cli/hunt-worker.js');
 const settings = {
@@ -31,24 +30,20 @@ async function reportsOf(pool: WorkerPool<HuntTask, ChunkReport>): Promise<Chunk
   return reports.map((report) => ({ ...report, wallMs: 0 }));
 }
 
-test(
-  'the pool replaces a worker that dies mid-chunk, and matches single-threaded results',
-  longBecause('each new thread compiles the simulator'),
-  async () => {
-    let started = 0;
-    const pool = openWorkerPool(
-      2,
-      () => (++started === 1 ? new Worker(DYING, { eval: true, workerData: [] }) : new Worker(script, { workerData: [] })),
-      work,
-    );
-    const reports = await reportsOf(pool);
-    expect(started).toBe(3);
-    expect(reports.some(({ find }) => find !== null)).toBe(true);
-    expect(reports).toEqual(await reportsOf(openWorkerPool(1, () => new Worker(script, { workerData: [] }), work)));
-  },
-);
+test('the pool replaces a worker that dies mid-chunk, and matches single-threaded results', async () => {
+  let started = 0;
+  const pool = openWorkerPool(
+    2,
+    () => (++started === 1 ? new Worker(DYING, { eval: true, workerData: [] }) : new Worker(script, { workerData: [] })),
+    work,
+  );
+  const reports = await reportsOf(pool);
+  expect(started).toBe(3);
+  expect(reports.some(({ find }) => find !== null)).toBe(true);
+  expect(reports).toEqual(await reportsOf(openWorkerPool(1, () => new Worker(script, { workerData: [] }), work)));
+});
 
-test('the pool gives up on a chunk that crashes every worker', longBecause('each new thread compiles the simulator'), async () => {
+test('the pool gives up on a chunk that crashes every worker', async () => {
   const pool = openWorkerPool(2, () => new Worker(DYING, { eval: true, workerData: [] }), work);
   await expect(pool.run({ settings, first: 1, last: 1, code: null })).rejects.toThrow('exited with code 1');
   await pool.close();

@@ -17,8 +17,6 @@ import { describeBrokenRule, describeRefinementFailures } from '../../../src/sea
 import { HeapFullError, setRunGuard } from '../../../src/simulation/run-guard.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
-import { longBecause } from '../../support/long-test.ts';
-import { inFullRun } from '../../support/sample.ts';
 
 /** To its thread, this is the same as a suspension: wall time passes, and CPU time doesn't. */
 const freeze = (ms: number) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
@@ -30,7 +28,7 @@ async function orderFor(bug: string) {
   return { found: found[0], settings, minimizes: true, deadlineMs: Infinity };
 }
 
-test('the watchdog lets frozen and slow work finish, and stops a loop', longBecause("its work has to outlast the watchdog's limit"), () => {
+test('the watchdog lets frozen and slow work finish, and stops a loop', () => {
   const compute = (onTurn: () => void) => () => {
     const cpuMs = startCpuClock();
     while (cpuMs() < 1500) onTurn();
@@ -62,61 +60,55 @@ test('a hunt or sweep of chosen seeds has no time limit unless it gets one', () 
   ]);
 });
 
-inFullRun(() => {
-  test(
-    'a counterexample is refined in the same way if a run is frozen until the watchdog interrupts it',
-    longBecause('it refines a counterexample twice'),
-    async ({ onTestFinished }) => {
-      const order = await orderFor('commit-with-minority');
-      const undisturbed = await refineUntil(order, () => false);
-      expect(undisturbed).toMatchObject({ property: 'I-LOSS', shrunk: true });
-
-      let looks = 0;
-      onTestFinished(() => setRunGuard(() => {}));
-      setRunGuard(() => void (++looks === 100 && freeze(Infinity)));
-      expect(await refineUntil(order, () => false, 2000)).toEqual(undisturbed);
-      expect(looks).toBeGreaterThan(100);
-    },
-  );
-});
-
 test(
-  'harm that was found within the budget survives a suspension that outlasts the budget',
-  longBecause('it refines a counterexample twice'),
+  'a counterexample is refined in the same way if a run is frozen until the watchdog interrupts it',
+  { tags: ['full'] },
   async ({ onTestFinished }) => {
-    const file = join(newFolder(), 'late-harm.mjs');
-    writeFileSync(
-      file,
-      `export const commits = () => true;
+    const order = await orderFor('commit-with-minority');
+    const undisturbed = await refineUntil(order, () => false);
+    expect(undisturbed).toMatchObject({ property: 'I-LOSS', shrunk: true });
+
+    let looks = 0;
+    onTestFinished(() => setRunGuard(() => {}));
+    setRunGuard(() => void (++looks === 100 && freeze(Infinity)));
+    expect(await refineUntil(order, () => false, 2000)).toEqual(undisturbed);
+    expect(looks).toBeGreaterThan(100);
+  },
+);
+
+test('harm that was found within the budget survives a suspension that outlasts the budget', async ({ onTestFinished }) => {
+  const file = join(newFolder(), 'late-harm.mjs');
+  writeFileSync(
+    file,
+    `export const commits = () => true;
     export const voteBeats = (a, b) => {
       globalThis.onVote?.();
       return (a.peerEpoch - b.peerEpoch || a.zxid - b.zxid || a.leader - b.leader) > 0;
     };`,
-    );
-    const order = { ...(await orderFor(file)), deadlineMs: Number.MAX_SAFE_INTEGER - 1 };
-    onTestFinished(() => void vi.unstubAllGlobals().restoreAllMocks());
+  );
+  const order = { ...(await orderFor(file)), deadlineMs: Number.MAX_SAFE_INTEGER - 1 };
+  onTestFinished(() => void vi.unstubAllGlobals().restoreAllMocks());
 
-    // No budget can end the first 201 runs, so they have to fail.
-    let votes = 0;
-    let isMinimizing = false;
-    let wasSuspended = false;
-    vi.stubGlobal('onVote', () => {
-      if (++votes <= 201) throw new Error('not yet');
-      if (!isMinimizing || wasSuspended) return;
-      wasSuspended = true;
-      votes = 0;
-      vi.spyOn(Date, 'now').mockReturnValue(Number.MAX_SAFE_INTEGER);
-      freeze(Infinity);
-    });
-    const noteStage = ({ stage }: RefinementProgress) => {
-      isMinimizing = stage === 'minimizing';
-      return false;
-    };
+  // No budget can end the first 201 runs, so they have to fail.
+  let votes = 0;
+  let isMinimizing = false;
+  let wasSuspended = false;
+  vi.stubGlobal('onVote', () => {
+    if (++votes <= 201) throw new Error('not yet');
+    if (!isMinimizing || wasSuspended) return;
+    wasSuspended = true;
+    votes = 0;
+    vi.spyOn(Date, 'now').mockReturnValue(Number.MAX_SAFE_INTEGER);
+    freeze(Infinity);
+  });
+  const noteStage = ({ stage }: RefinementProgress) => {
+    isMinimizing = stage === 'minimizing';
+    return false;
+  };
 
-    expect(await refineUntil(order, noteStage, 4000)).toMatchObject({ brokenRule: order.found.property, shrunk: true });
-    expect(wasSuspended).toBe(true);
-  },
-);
+  expect(await refineUntil(order, noteStage, 4000)).toMatchObject({ brokenRule: order.found.property, shrunk: true });
+  expect(wasSuspended).toBe(true);
+});
 
 test("minimizing that gives up says why, and its file doesn't call itself minimized", async ({ onTestFinished }) => {
   onTestFinished(() => setRunGuard(() => {}));
@@ -137,7 +129,7 @@ test("a search for harm that's stopped doesn't say that it showed no harm", asyn
   expect(describeBrokenRule(refined)).toBe('A server broke a rule, but the search for harm stopped early, after 1 run');
 });
 
-test("lab 7's grader keeps waiting for an answer after a suspension", longBecause("it suspends a grader's process"), async () => {
+test("lab 7's grader keeps waiting for an answer after a suspension", async () => {
   const [folder, marks] = [newFolder(), newFolder()];
   const [asked, resumed] = [join(marks, 'asked'), join(marks, 'resumed')];
   writeFileSync(

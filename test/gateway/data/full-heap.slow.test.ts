@@ -9,7 +9,6 @@ import { bytesOfUtf8, type Bytes } from '../../../src/base/bytes.ts';
 import { openWireClient, sendRequest, type WireRequest } from '../../../src/cli/bench/wire-client.ts';
 import { OPEN_ACL_UNSAFE, PERMS } from '../../../src/zookeeper/server/protocol.ts';
 import { newFolder } from '../../support/folder.ts';
-import { longBecause } from '../../support/long-test.ts';
 
 const HEAP_MB = 48;
 const SESSION_TIMEOUT_MS = 3_600_000;
@@ -76,7 +75,7 @@ async function fill({ connect, ended }: Awaited<ReturnType<typeof serve>>, below
   }
 }
 
-test('a directory that filled the heap opens again with every acknowledged znode', longBecause("it fills a process's heap"), async () => {
+test('a directory that filled the heap opens again with every acknowledged znode', async () => {
   const random = seedrandom('full heap');
   const dir = newFolder();
   const first = await serve(dir);

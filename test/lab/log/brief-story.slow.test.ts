@@ -9,7 +9,6 @@ import { messageText } from '../../../src/lab/trace/payloads.ts';
 import { briefRows, formatRows } from '../../../src/lab/trace/story/lines.ts';
 import { entryText } from '../../../src/lab/trace/story/phrases.ts';
 import { tellRun } from '../../../src/lab/trace/write.ts';
-import { longBecause } from '../../support/long-test.ts';
 import { sampleWhere } from '../../support/sample.ts';
 import { edited, ZAB } from './edits.ts';
 import { inProcess } from './in-process.ts';
@@ -90,7 +89,7 @@ const SENTENCES: readonly (readonly [RegExp, Check])[] = [
 const SAMPLE =
   /votes twice|higher term$|duplicated ack|decrement nextIndex|late heartbeat|prevLogTerm|without a majority|entries as a follower/;
 
-test('the sentences agree with the run, and a typical story has at most 20 lines', longBecause('it tells a failure of each kind'), () => {
+test('the sentences agree with the run, and a typical story has at most 20 lines', () => {
   const seen = new Set<RegExp>();
   const mistakes = MISTAKES.filter(({ name, step }) => name.startsWith('Raft') && step < 7);
   const lengths = sampleWhere(mistakes, ({ name }) => SAMPLE.test(name)).map((each) => {

@@ -8,7 +8,6 @@ import { partitionsAfter } from '../../../src/lab/trace/partitions.ts';
 import { readTrace } from '../../../src/lab/trace/read.ts';
 import { tellStory } from '../../../src/lab/trace/story/story.ts';
 import { tellRun } from '../../../src/lab/trace/write.ts';
-import { longBecause } from '../../support/long-test.ts';
 import { sampleOf } from '../../support/sample.ts';
 import { edited, PAXOS, RAFT, ZAB_PHASES } from './edits.ts';
 import { inProcess } from './in-process.ts';
@@ -70,20 +69,16 @@ function checkSentences(outcome: RunOutcome, verbsSeen: Set<string>): string[] {
   });
 }
 
-test.for(READABLE)(
-  'the sentences about %s agree with the disk, in a correct and a wrong program',
-  longBecause("it searches for the wrong program's first failure"),
-  (layout) => {
-    const correct = studentRaft(layout);
-    const wrong = edited(correct, [ALWAYS_TRUNCATES]);
-    const seeds = sampleOf([1, 2, 3, 4, 5, 6, 7, 8], 1).map((seed) => seed + READABLE.indexOf(layout));
-    const runs = [firstFailure(wrong, 4), ...seeds.flatMap((seed) => [play(correct, 6, seed), play(wrong, 5, seed)])];
+test.for(READABLE)('the sentences about %s agree with the disk, in a correct and a wrong program', (layout) => {
+  const correct = studentRaft(layout);
+  const wrong = edited(correct, [ALWAYS_TRUNCATES]);
+  const seeds = sampleOf([1, 2, 3, 4, 5, 6, 7, 8], 1).map((seed) => seed + READABLE.indexOf(layout));
+  const runs = [firstFailure(wrong, 4), ...seeds.flatMap((seed) => [play(correct, 6, seed), play(wrong, 5, seed)])];
 
-    const verbs = new Set<string>();
-    expect(runs.flatMap((run) => checkSentences(run, verbs))).toEqual([]);
-    expect([...verbs]).toEqual(expect.arrayContaining(['stores', 'deletes', 'compacts']));
-  },
-);
+  const verbs = new Set<string>();
+  expect(runs.flatMap((run) => checkSentences(run, verbs))).toEqual([]);
+  expect([...verbs]).toEqual(expect.arrayContaining(['stores', 'deletes', 'compacts']));
+});
 
 test.for([
   ['Raft', RAFT],

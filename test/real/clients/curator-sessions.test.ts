@@ -5,7 +5,6 @@ import { expect, test } from 'vitest';
 import { runExperiment } from '../../../src/library/run-experiment.ts';
 import { JVM } from '../../conformance/reference.ts';
 import { newFolder } from '../../support/folder.ts';
-import { inFullRun } from '../../support/sample.ts';
 import { suite } from '../../support/suites.ts';
 import { talkWith } from './process.ts';
 import { startReference } from './reference.ts';
@@ -34,35 +33,33 @@ test('a frozen leader costs only the short sessions in the simulation', async ()
   expect(await predictExpiries()).toEqual([1, 1, 1, 0, 0, 0]);
 });
 
-inFullRun(() => {
-  suite('Curator', findCurator(), (jars) => {
-    test('loses and replaces the sessions that the simulation predicts', async () => {
-      const classes = newFolder();
-      execFileSync('javac', [...JVM.map((flag) => `-J${flag}`), '-cp', jars, '-d', classes, 'test/real/clients/java/Sessions.java']);
-      const ensemble = await startReference({}, { config: { initLimit: 10, syncLimit: 5 } });
-      const leader = await leaderOf(ensemble);
-      const hosts = ensemble.servers.map(addressOf).join();
-      const program = talkWith('java', [
-        ...JVM,
-        '-cp',
-        `${jars}:${classes}`,
-        'Sessions',
-        hosts,
-        String(leader.port),
-        ...TIMEOUTS.map(String),
-      ]);
-      try {
-        await program.waitForOutput(/ready/, 90_000);
-        ensemble.signal(leader.sid, 'SIGSTOP');
-        await program.waitForOutput(/done/, 120_000);
-      } finally {
-        ensemble.signal(leader.sid, 'SIGCONT');
-        await program.end();
-        await ensemble.stop();
-      }
-      const predicted = await predictExpiries();
-      expect(predicted).toEqual(TIMEOUTS.map((ms) => Number(program.transcript().includes(`\n${ms} reads with a new session`))));
-      expect(predicted).toEqual(TIMEOUTS.map((ms) => Number(program.transcript().includes(`\n${ms} LOST`))));
-    });
+suite('Curator', findCurator(), (jars) => {
+  test('loses and replaces the sessions that the simulation predicts', { tags: ['full'] }, async () => {
+    const classes = newFolder();
+    execFileSync('javac', [...JVM.map((flag) => `-J${flag}`), '-cp', jars, '-d', classes, 'test/real/clients/java/Sessions.java']);
+    const ensemble = await startReference({}, { config: { initLimit: 10, syncLimit: 5 } });
+    const leader = await leaderOf(ensemble);
+    const hosts = ensemble.servers.map(addressOf).join();
+    const program = talkWith('java', [
+      ...JVM,
+      '-cp',
+      `${jars}:${classes}`,
+      'Sessions',
+      hosts,
+      String(leader.port),
+      ...TIMEOUTS.map(String),
+    ]);
+    try {
+      await program.waitForOutput(/ready/, 90_000);
+      ensemble.signal(leader.sid, 'SIGSTOP');
+      await program.waitForOutput(/done/, 120_000);
+    } finally {
+      ensemble.signal(leader.sid, 'SIGCONT');
+      await program.end();
+      await ensemble.stop();
+    }
+    const predicted = await predictExpiries();
+    expect(predicted).toEqual(TIMEOUTS.map((ms) => Number(program.transcript().includes(`\n${ms} reads with a new session`))));
+    expect(predicted).toEqual(TIMEOUTS.map((ms) => Number(program.transcript().includes(`\n${ms} LOST`))));
   });
 });

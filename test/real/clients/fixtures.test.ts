@@ -7,8 +7,7 @@ import { JVM } from '../../conformance/reference.ts';
 import { blocksOf, isAsShown } from '../../manual/blocks.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
-import { longBecause } from '../../support/long-test.ts';
-import { inFullRun, IS_FULL_RUN } from '../../support/sample.ts';
+import { IS_FULL_RUN } from '../../support/sample.ts';
 import { suite } from '../../support/suites.ts';
 import { runToEnd } from './process.ts';
 import { findCurator, findKazoo, findPytest9 } from './tools.ts';
@@ -47,11 +46,8 @@ async function expectHistory(project: string, report: string, client: string, sh
   expect(isAsShown(shown, out), `${shown}\nBut it printed:\n${out}${err}`).toBe(true);
 }
 
-const RUNS_PYTEST = longBecause('it runs pytest, whose fixture starts zablab serve');
-const RUNS_JUNIT = longBecause('it compiles and runs a JUnit test, whose extension starts zablab serve');
-
 suite('kazoo', findKazoo(), (python) => {
-  test('the pytest fixture resets the ensemble, and keeps only the recordings of failed tests', RUNS_PYTEST, async () => {
+  test('the pytest fixture resets the ensemble, and keeps only the recordings of failed tests', async () => {
     const project = createProject('.py');
     copyFileSync('test/real/clients/python/fixture_cases.py', join(project, 'test_cases.py'));
     const report = await shell(project, `${blockWith(GUIDE, 'conftest.py')}\n${python} -m pytest -q -p no:cacheprovider`);
@@ -72,7 +68,7 @@ suite('kazoo', findKazoo(), (python) => {
     expect(replayed.out).toContain('The replay matches the recording.');
   });
 
-  test('the pytest fixture sweeps tests and reports armed faults, also from a nested package', RUNS_PYTEST, async () => {
+  test('the pytest fixture sweeps tests and reports armed faults, also from a nested package', async () => {
     const project = createProject('.none');
     const folder = join(project, 'app/tests');
     mkdirSync(folder, { recursive: true });
@@ -91,7 +87,7 @@ suite('kazoo', findKazoo(), (python) => {
     );
   });
 
-  test('the pytest fixture works with pluggy 0.13, builds one opener, and gives each run its own timeout', RUNS_PYTEST, async () => {
+  test('the pytest fixture works with pluggy 0.13, builds one opener, and gives each run its own timeout', async () => {
     const project = createProject('.none');
     copyFileSync('fixtures/pytest_zablab.py', join(project, 'pytest_zablab.py'));
     copyFileSync('test/real/clients/python/other_plugins.py', join(project, 'conftest.py'));
@@ -100,7 +96,7 @@ suite('kazoo', findKazoo(), (python) => {
     expect(report).toMatch(/Swept .*: \d+ passed\n[^]*^1 passed/m);
   });
 
-  test("0.4.0's pytest fixture still works", RUNS_PYTEST, async () => {
+  test("0.4.0's pytest fixture still works", async () => {
     const project = createProject('test_queue.py');
     copyFileSync('test/kept/fixtures-0.4.0/pytest_zablab.py', join(project, 'conftest.py'));
     await expectHistory(project, await shell(project, `${python} -m pytest -q`), 'worker', blockWith(GUIDE, 'orphaned'));
@@ -108,7 +104,7 @@ suite('kazoo', findKazoo(), (python) => {
 });
 
 suite('pytest 9', findPytest9(), (python) => {
-  test('a test with subtests gets the verdict that it would get without them', RUNS_PYTEST, async () => {
+  test('a test with subtests gets the verdict that it would get without them', async () => {
     const project = createProject('.none');
     copyFileSync('fixtures/pytest_zablab.py', join(project, 'conftest.py'));
     copyFileSync('test/real/clients/python/subtest_cases.py', join(project, 'test_cases.py'));
@@ -142,16 +138,14 @@ suite('Curator', findCurator(), () => {
       `mkdir -p src/test/java\ncp ${files.map((file) => `'${resolve(file)}'`).join(' ')} src/test/java\n${run}`,
     );
 
-  inFullRun(() => {
-    test('the JUnit extension sweeps a test, runs two ensembles, and reports an armed fault', RUNS_JUNIT, async () => {
-      const report = await runWith('fixtures/ZablabExtension.java', 'test/real/clients/java/SweepTest.java');
-      expect(report).toMatch(/1 failed, 1 passed\nFailure in 1 rerun: NodeExistsException at SweepTest.java:\d+/);
-      expect(report).toContain('zablab.fault("lose-reply: { client: w, op: create }");');
-      expect(report).toMatch(/never fired[^]* 2 tests failed/);
-    });
+  test('the JUnit extension sweeps a test, runs two ensembles, and reports an armed fault', { tags: ['full'] }, async () => {
+    const report = await runWith('fixtures/ZablabExtension.java', 'test/real/clients/java/SweepTest.java');
+    expect(report).toMatch(/1 failed, 1 passed\nFailure in 1 rerun: NodeExistsException at SweepTest.java:\d+/);
+    expect(report).toContain('zablab.fault("lose-reply: { client: w, op: create }");');
+    expect(report).toMatch(/never fired[^]* 2 tests failed/);
   });
 
-  test("a sweep's failed rerun fails alone too, until the bug is fixed", RUNS_JUNIT, async () => {
+  test("a sweep's failed rerun fails alone too, until the bug is fixed", async () => {
     const project = createProject('.none');
     const files = ['fixtures/ZablabExtension.java', 'test/real/clients/java/SweepTest.java'].map((file) => `'${resolve(file)}'`);
     const select = (reruns: string): Promise<string> =>
@@ -167,12 +161,12 @@ suite('Curator', findCurator(), () => {
     expect(await select('1,2')).toMatch(/every fault but lose-reply[^]* 2 tests successful[^]* 0 tests failed/);
   });
 
-  test("0.4.0's JUnit extension still works", RUNS_JUNIT, async () => {
+  test("0.4.0's JUnit extension still works", async () => {
     const report = await runWith('test/kept/fixtures-0.4.0/ZablabExtension.java', 'test/real/clients/java/ExtensionTest.java');
     expect(report).toMatch(/ 3 tests successful[^]* 0 tests failed/);
   });
 
-  test("the JUnit extension resets the ensemble, and its recording explains Curator's two leaders", RUNS_JUNIT, async () => {
+  test("the JUnit extension resets the ensemble, and its recording explains Curator's two leaders", async () => {
     const project = createProject('.java');
     copyFileSync('test/real/clients/java/ExtensionTest.java', join(project, 'src/test/java/ExtensionTest.java'));
     const report = await shell(project, `${blockWith(GUIDE, 'ZablabExtension.java')}\n${run}`);

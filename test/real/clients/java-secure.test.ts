@@ -24,7 +24,6 @@ import { newFolder, savedAs } from '../../support/folder.ts';
 import { suite } from '../../support/suites.ts';
 import { talkWith, type Conversation } from './process.ts';
 import { findZkCli } from './tools.ts';
-import { longBecause } from '../../support/long-test.ts';
 
 const MORE_JARS = ['slf4j-simple', 'netty-codec', 'netty-resolver', 'netty-transport-native-unix-common'];
 const WITHIN_MS = 90_000;
@@ -91,15 +90,11 @@ suite('Java client with SASL and TLS', findZkCli(), (jar) => {
     ['keys.p12', 'trust.p12', []],
     ['keys.jks', 'trust.jks', []],
     ['java8.p12', 'unmarked.p12', [expect.stringContaining('keytool -importcert')]],
-  ] as const)(
-    '%s and %s work, and a wrong password is reported [TLS-07] [TLS-09] [TLS-10]',
-    longBecause('it starts JVMs'),
-    async ([keys, trust, warnings]) => {
-      const { securePort, logged } = await started({ config: storesIn(keys, trust) });
-      expect([await idsOf(await session(securePort, { tls: alice })), logged]).toEqual([[`x509:${ALICE}`], warnings]);
-      expect((await started({ config: storesIn(keys, trust, 'wrong') })).logged[0]).toContain('ssl.keyStore.password is wrong');
-    },
-  );
+  ] as const)('%s and %s work, and a wrong password is reported [TLS-07] [TLS-09] [TLS-10]', async ([keys, trust, warnings]) => {
+    const { securePort, logged } = await started({ config: storesIn(keys, trust) });
+    expect([await idsOf(await session(securePort, { tls: alice })), logged]).toEqual([[`x509:${ALICE}`], warnings]);
+    expect((await started({ config: storesIn(keys, trust, 'wrong') })).logged[0]).toContain('ssl.keyStore.password is wrong');
+  });
 
   test('a PKCS12 store with an RSASSA-PSS key is refused by name, and the PEM store that the message suggests is accepted', async () => {
     expect((await started({ config: storesIn('pss.p12', 'trust.p12') })).logged[0]).toContain("can't use this store's RSASSA-PSS key");

@@ -7,7 +7,6 @@ import { sampleWhere } from '../../support/sample.ts';
 import { suite } from '../../support/suites.ts';
 import { failuresOf, type Results, runPytest } from './pytest.ts';
 import { findKazoo } from './tools.ts';
-import { longBecause } from '../../support/long-test.ts';
 
 const testsFolder = '/usr/lib/python3/dist-packages/kazoo/tests';
 const RUN_MS = 240_000;
@@ -52,7 +51,7 @@ suite('kazoo', findKazoo(), (python) => {
   }, 2 * RUN_MS);
 
   describe("Kazoo's own test suite", () => {
-    test.for(modules)('%s passes', longBecause("the first row waits for kazoo's own suite"), (name) => {
+    test.for(modules)('%s passes', (name) => {
       const mine = Object.entries(results).filter(([id]) => id.startsWith(`${name}::`));
       expect(mine.length).toBeGreaterThan(0);
       expect(failuresOf(Object.fromEntries(mine))).toEqual([]);

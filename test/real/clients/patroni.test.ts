@@ -2,7 +2,6 @@
 
 import { expect, test } from 'vitest';
 import { startEnsemble } from '../../../src/gateway/library.ts';
-import { longBecause } from '../../support/long-test.ts';
 import { suite } from '../../support/suites.ts';
 import { findPatroni, startPatroni, until, type Postgres } from './patroni.ts';
 
@@ -16,23 +15,19 @@ const SCRIPT = [
 ];
 
 suite('patroni', findPatroni(), (bin) => {
-  test(
-    'PostgreSQL keeps its leader while ZooKeeper loses its own, and has another once that is cut off',
-    longBecause('it starts two PostgreSQL servers under Patroni'),
-    async () => {
-      const ensemble = await startEnsemble();
-      const cluster = await startPatroni(bin, ensemble.connectString, ['one', 'two']);
-      const [one, two] = cluster.nodes as [Postgres, Postgres];
-      try {
-        await until(one.leads, one.log);
-        const { missed } = await ensemble.script(SCRIPT);
-        expect(missed).toEqual([]);
-        await until(two.leads, two.log);
-        expect(await one.leads()).toBe(false);
-      } finally {
-        await cluster.end();
-        await ensemble.stop();
-      }
-    },
-  );
+  test('PostgreSQL keeps its leader while ZooKeeper loses its own, and has another once that is cut off', async () => {
+    const ensemble = await startEnsemble();
+    const cluster = await startPatroni(bin, ensemble.connectString, ['one', 'two']);
+    const [one, two] = cluster.nodes as [Postgres, Postgres];
+    try {
+      await until(one.leads, one.log);
+      const { missed } = await ensemble.script(SCRIPT);
+      expect(missed).toEqual([]);
+      await until(two.leads, two.log);
+      expect(await one.leads()).toBe(false);
+    } finally {
+      await cluster.end();
+      await ensemble.stop();
+    }
+  });
 });

@@ -12,8 +12,6 @@ import { makeClientActivityLog, recordClientActivity } from '../../../src/view/c
 import { findMistakes } from '../../../src/view/client/mistakes.ts';
 import { JVM } from '../../conformance/reference.ts';
 import { newFolder } from '../../support/folder.ts';
-import { longBecause } from '../../support/long-test.ts';
-import { inFullRun } from '../../support/sample.ts';
 import { suite } from '../../support/suites.ts';
 import { talkWith, type Conversation } from './process.ts';
 import { findCurator, findKazoo } from './tools.ts';
@@ -62,19 +60,16 @@ async function expectNoWarnings(command: string, args: readonly string[], queues
 }
 
 suite('kazoo', findKazoo(), (python) => {
-  test("kazoo's recipes get no warnings", longBecause('it runs two real programs through every fault'), () =>
-    expectNoWarnings(python, ['test/real/clients/python/recipes.py'], ['/lock', '/shared', '/semaphore', '/election', '/party']),
-  );
+  test("kazoo's recipes get no warnings", () =>
+    expectNoWarnings(python, ['test/real/clients/python/recipes.py'], ['/lock', '/shared', '/semaphore', '/election', '/party']));
 });
 
-inFullRun(() => {
-  suite('Curator', findCurator(), (jars) => {
-    test("Curator's recipes get no warnings", () => {
-      const classes = newFolder();
-      execFileSync('javac', [...JVM.map((flag) => `-J${flag}`), '-cp', jars, '-d', classes, 'test/real/clients/java/Recipes.java']);
-      // The selector comes first, because it's the only recipe that has to survive every earlier fault to create another znode.
-      const queues = ['/selector', '/semaphore/leases', '/lock', '/shared', '/latch'];
-      return expectNoWarnings('java', [...JVM, '-cp', `${jars}:${classes}`, 'Recipes'], queues);
-    });
+suite('Curator', findCurator(), (jars) => {
+  test("Curator's recipes get no warnings", { tags: ['full'] }, () => {
+    const classes = newFolder();
+    execFileSync('javac', [...JVM.map((flag) => `-J${flag}`), '-cp', jars, '-d', classes, 'test/real/clients/java/Recipes.java']);
+    // The selector comes first, because it's the only recipe that has to survive every earlier fault to create another znode.
+    const queues = ['/selector', '/semaphore/leases', '/lock', '/shared', '/latch'];
+    return expectNoWarnings('java', [...JVM, '-cp', `${jars}:${classes}`, 'Recipes'], queues);
   });
 });

@@ -4,7 +4,6 @@ import { expect, test } from 'vitest';
 import { findMutation } from '../../../src/mutations/catalog.ts';
 import { bugEvidenceOf } from '../../../src/text/bugs/evidence.ts';
 import { findReference } from '../../conformance/reference.ts';
-import { longBecause } from '../../support/long-test.ts';
 import { suite } from '../../support/suites.ts';
 import { findKazoo } from '../clients/tools.ts';
 import { findRelease, runTrial } from './run-trial.ts';
@@ -19,9 +18,9 @@ async function repeatTrial(id: string): Promise<void> {
 }
 
 suite('real server among simulated ones', findReference(), () => {
-  test("a scenario's saved verdict holds", longBecause('it starts a real server'), () => repeatTrial('ZOOKEEPER-4466'));
+  test("a scenario's saved verdict holds", () => repeatTrial('ZOOKEEPER-4466'));
 
   suite('kazoo', findKazoo(), () => {
-    test("a script's saved verdict holds", longBecause('it starts real servers'), () => repeatTrial('ZOOKEEPER-4655'));
+    test("a script's saved verdict holds", () => repeatTrial('ZOOKEEPER-4655'));
   });
 });

@@ -13,8 +13,6 @@ import { findChromium } from '../../browser/chromium.ts';
 import { saveEvidence } from '../../browser/failure-evidence.ts';
 import { serveFolder, type StaticHost } from '../../browser/static-host.ts';
 import { zablab } from '../../support/command-line.ts';
-import { longBecause } from '../../support/long-test.ts';
-import { inFullRun } from '../../support/sample.ts';
 import { suite, type Tool } from '../../support/suites.ts';
 import { NOTHING } from '../../web/moment.ts';
 import { PATIENCE, startChromium, startFirefox, startWebKit, type Driver } from './drivers.ts';
@@ -112,77 +110,69 @@ for (const [name, start, tool] of ENGINES) {
       host.close();
     });
 
-    inFullRun(() => {
-      test('an application has the same hash as in Node', async () => {
-        const { events, traceHash } = JSON.parse((await zablab(['run', 'apps/master-failover', '--json'])).out);
-        await open(`#s=apps/master-failover&e=${events}`);
-        expect(await hashAt(events)).toBe(traceHash);
-      });
-
-      test('one press in a lesson sends one write', async () => {
-        await open('#s=lessons/02-one-two-done');
-        await click(/^Send Alice’s write/);
-        await shown(/This write is zxid 1\.4/);
-
-        const { lines, hash } = await restingLink('lessons/02-one-two-done', 0);
-        expect(lines).toEqual([expect.stringContaining('set /note')]);
-        expectSameInEveryEngine('lesson', hash);
-      });
+    test('an application has the same hash as in Node', { tags: ['full'] }, async () => {
+      const { events, traceHash } = JSON.parse((await zablab(['run', 'apps/master-failover', '--json'])).out);
+      await open(`#s=apps/master-failover&e=${events}`);
+      expect(await hashAt(events)).toBe(traceHash);
     });
 
-    test(
-      'a typed command and Next each act once, and the shared link opens that moment',
-      longBecause('it starts a browser, and loads the page twice'),
-      async () => {
-        await open('#s=basics/first-steps&seed=1&e=700');
-        await hashAt(700);
-        await click(/^Command for alice/, 'input, textarea');
-        await driver.type('create -s /q\n');
-        await shown(/created \/q\d+/);
-        const typed = await restingLink('basics/first-steps', 700);
-        expect(typed.lines).toEqual([expect.stringContaining('create -s /q')]);
+    test('one press in a lesson sends one write', { tags: ['full'] }, async () => {
+      await open('#s=lessons/02-one-two-done');
+      await click(/^Send Alice’s write/);
+      await shown(/This write is zxid 1\.4/);
 
-        await click(/^Next( step)?$/);
-        const { fragment, event, hash } = await restingLink('basics/first-steps', typed.event);
-        expectSameInEveryEngine('Next', hash);
+      const { lines, hash } = await restingLink('lessons/02-one-two-done', 0);
+      expect(lines).toEqual([expect.stringContaining('set /note')]);
+      expectSameInEveryEngine('lesson', hash);
+    });
 
-        await open(fragment);
-        expect(await hashAt(event)).toBe(hash);
-      },
-    );
+    test('a typed command and Next each act once, and the shared link opens that moment', async () => {
+      await open('#s=basics/first-steps&seed=1&e=700');
+      await hashAt(700);
+      await click(/^Command for alice/, 'input, textarea');
+      await driver.type('create -s /q\n');
+      await shown(/created \/q\d+/);
+      const typed = await restingLink('basics/first-steps', 700);
+      expect(typed.lines).toEqual([expect.stringContaining('create -s /q')]);
 
-    inFullRun(() => {
-      test("a lab's starter is graded, and fails in the same run", async () => {
-        await open('#labs=vote');
-        await click(/^Grade/);
-        expect(await shown(/\d+ of 100 points/)).toBe('0 of 100 points');
+      await click(/^Next( step)?$/);
+      const { fragment, event, hash } = await restingLink('basics/first-steps', typed.event);
+      expectSameInEveryEngine('Next', hash);
 
-        await click(/^Open the failing run/);
-        await shown(/This is where the run goes wrong/);
-        const fragment = await restingFragment(0);
-        // The command warns if a link's hash isn't that of its own run.
-        expect((await zablab(['run', fragment, '--json'])).err).toBe('');
-        expectSameInEveryEngine('lab', (await readLink(fragment)).link.hash);
-      });
+      await open(fragment);
+      expect(await hashAt(event)).toBe(hash);
+    });
 
-      test('a hunt finds and minimizes the same run as in Node', async () => {
-        await open('#hunt');
-        await click(/^Remove ZOOKEEPER/);
-        await click(/^/, '.hunt-field [role=combobox]');
-        await driver.type('ack-before-fsync');
-        await click(/^ack-before-fsync/, '[role=option]');
-        await click(/^Advanced/, 'summary');
-        await click(/^/, '.hunt-seeds input[placeholder="No limit"]');
-        await driver.type('2');
-        await click(/^Start the hunt/);
-        await shown(/Minimized to/);
-        await click(/^Open at the violation/);
+    test("a lab's starter is graded, and fails in the same run", { tags: ['full'] }, async () => {
+      await open('#labs=vote');
+      await click(/^Grade/);
+      expect(await shown(/\d+ of 100 points/)).toBe('0 of 100 points');
 
-        huntInNode ??= zablab(['hunt', '--bug', 'ack-before-fsync', '--runs', '2', '--jobs', '1', '--json']);
-        const [{ repro, property }] = JSON.parse((await huntInNode).out).found;
-        const { event } = runToEnd(openRun(parseScenario(repro, 'found'))).properties.find(({ id }) => id === property)!.violation!;
-        expect(await hashAt(event)).toBe(frameAt(openSession({ text: repro, file: 'found', event }), NOTHING).cursor.hash);
-      });
+      await click(/^Open the failing run/);
+      await shown(/This is where the run goes wrong/);
+      const fragment = await restingFragment(0);
+      // The command warns if a link's hash isn't that of its own run.
+      expect((await zablab(['run', fragment, '--json'])).err).toBe('');
+      expectSameInEveryEngine('lab', (await readLink(fragment)).link.hash);
+    });
+
+    test('a hunt finds and minimizes the same run as in Node', { tags: ['full'] }, async () => {
+      await open('#hunt');
+      await click(/^Remove ZOOKEEPER/);
+      await click(/^/, '.hunt-field [role=combobox]');
+      await driver.type('ack-before-fsync');
+      await click(/^ack-before-fsync/, '[role=option]');
+      await click(/^Advanced/, 'summary');
+      await click(/^/, '.hunt-seeds input[placeholder="No limit"]');
+      await driver.type('2');
+      await click(/^Start the hunt/);
+      await shown(/Minimized to/);
+      await click(/^Open at the violation/);
+
+      huntInNode ??= zablab(['hunt', '--bug', 'ack-before-fsync', '--runs', '2', '--jobs', '1', '--json']);
+      const [{ repro, property }] = JSON.parse((await huntInNode).out).found;
+      const { event } = runToEnd(openRun(parseScenario(repro, 'found'))).properties.find(({ id }) => id === property)!.violation!;
+      expect(await hashAt(event)).toBe(frameAt(openSession({ text: repro, file: 'found', event }), NOTHING).cursor.hash);
     });
   });
 }

@@ -16,8 +16,6 @@ import { runExperiment } from '../../../src/index.ts';
 import { solutionOf } from '../../lab/solutions.ts';
 import { memoryTerminal, zablab, type Ran } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
-import { longBecause } from '../../support/long-test.ts';
-import { inFullRun } from '../../support/sample.ts';
 import { suite } from '../../support/suites.ts';
 import { findRedis, startRedis, type RedisServer } from './redis-server.ts';
 
@@ -90,64 +88,62 @@ suite('redis', findRedis(), () => {
 
   const active = (): Promise<number> => redis.client.llen(`zablab:${currentBuildId()}:active`);
 
+  test('a queued hunt writes the same files as a single-threaded one despite a Redis crash, a resume, and killed workers', async () => {
+    const [here, there] = [newFolder(), newFolder()];
+    await zablab([...HUNT, '--jobs', '1', '--out', here]);
+    const both = [await work(), await work()];
+    const far = [...HUNT, '--queue', redis.url, '--out', there];
+    const begun = interruptible(far);
+    await begun.until(async () => (await active()) > 0);
+    await redis.crash();
+    await begun.until((err) => err.includes('reconnected') && readdirSync(there).some((name) => name.endsWith('.yaml')));
+    const { code, err } = await begun.interrupt();
+    expect(code).toBe(1);
+    expect(err).toContain('connection');
+    const resumed = interruptible([...far, '--resume']);
+    await resumed.until(async () => (await active()) > 0);
+    for (const worker of both) worker.kill('SIGKILL');
+    await work();
+    expect(await resumed.end()).toMatchObject({ code: 1 });
+    expect(filesIn(there)).toEqual(filesIn(here));
+  });
+
+  test('a queued hunt of an application carries its source, and gives the same files', { tags: ['full'] }, async () => {
+    const [here, there] = [newFolder(), newFolder()];
+    const hunt = 'hunt apps/lock --set findOwnZnode=false --runs 16 --no-shrink'.split(' ');
+    await work();
+    expect((await zablab([...hunt, '--queue', redis.url, '--out', there])).out).toContain('(I-APP)');
+    await zablab([...hunt, '--jobs', '1', '--out', here]);
+    expect(filesIn(there)).toEqual(filesIn(here));
+  });
+
+  test('a queued experiment gives the same results as one in this process', { tags: ['full'] }, async () => {
+    await work();
+    const [csv, plot] = [join(newFolder(), 'x.csv'), join(newFolder(), 'x.svg')];
+    const { code } = await zablab(['run', 'test/kept/experiment.yaml', '--queue', redis.url, '--csv', csv, '--plot', plot]);
+    const here = await runExperiment(readFileSync('test/kept/experiment.yaml', 'utf8'));
+    expect([code, readFileSync(csv, 'utf8'), readFileSync(plot, 'utf8')]).toEqual([1, here.csv(), here.svg()]);
+  });
+
+  test('queued grading matches single-threaded grading, even for identical submissions', { tags: ['full'] }, async () => {
+    const folder = newFolder();
+    const half = solutionOf('vote', [['> voters.length / 2', '>= voters.length / 2']]);
+    for (const [student, source] of Object.entries({ ann: half, ben: half, cat: 'export const voteBeats = ;' })) {
+      mkdirSync(join(folder, student));
+      writeFileSync(join(folder, student, 'vote.ts'), source);
+    }
+    const grade = async (...more: string[]): Promise<object> => {
+      const { out } = await zablab(['lab', 'grade', folder, '--seeds', '1', '--json', ...more]);
+      return gradingReportJson.parse(JSON.parse(out.replaceAll(/"ms": \d+/g, '"ms": 0')));
+    };
+    await work();
+    expect(await grade('--queue', redis.url)).toEqual(await grade('--jobs', '1'));
+  });
+
   test(
-    'a queued hunt writes the same files as a single-threaded one despite a Redis crash, a resume, and killed workers',
-    longBecause('it hunts twice, and starts three worker processes'),
+    "a hunt for a mutation of one's own goes to the worker that has its file, and no code goes with it",
+    { tags: ['full'] },
     async () => {
-      const [here, there] = [newFolder(), newFolder()];
-      await zablab([...HUNT, '--jobs', '1', '--out', here]);
-      const both = [await work(), await work()];
-      const far = [...HUNT, '--queue', redis.url, '--out', there];
-      const begun = interruptible(far);
-      await begun.until(async () => (await active()) > 0);
-      await redis.crash();
-      await begun.until((err) => err.includes('reconnected') && readdirSync(there).some((name) => name.endsWith('.yaml')));
-      const { code, err } = await begun.interrupt();
-      expect(code).toBe(1);
-      expect(err).toContain('connection');
-      const resumed = interruptible([...far, '--resume']);
-      await resumed.until(async () => (await active()) > 0);
-      for (const worker of both) worker.kill('SIGKILL');
-      await work();
-      expect(await resumed.end()).toMatchObject({ code: 1 });
-      expect(filesIn(there)).toEqual(filesIn(here));
-    },
-  );
-
-  inFullRun(() => {
-    test('a queued hunt of an application carries its source, and gives the same files', async () => {
-      const [here, there] = [newFolder(), newFolder()];
-      const hunt = 'hunt apps/lock --set findOwnZnode=false --runs 16 --no-shrink'.split(' ');
-      await work();
-      expect((await zablab([...hunt, '--queue', redis.url, '--out', there])).out).toContain('(I-APP)');
-      await zablab([...hunt, '--jobs', '1', '--out', here]);
-      expect(filesIn(there)).toEqual(filesIn(here));
-    });
-
-    test('a queued experiment gives the same results as one in this process', async () => {
-      await work();
-      const [csv, plot] = [join(newFolder(), 'x.csv'), join(newFolder(), 'x.svg')];
-      const { code } = await zablab(['run', 'test/kept/experiment.yaml', '--queue', redis.url, '--csv', csv, '--plot', plot]);
-      const here = await runExperiment(readFileSync('test/kept/experiment.yaml', 'utf8'));
-      expect([code, readFileSync(csv, 'utf8'), readFileSync(plot, 'utf8')]).toEqual([1, here.csv(), here.svg()]);
-    });
-
-    test('queued grading matches single-threaded grading, even for identical submissions', async () => {
-      const folder = newFolder();
-      const half = solutionOf('vote', [['> voters.length / 2', '>= voters.length / 2']]);
-      for (const [student, source] of Object.entries({ ann: half, ben: half, cat: 'export const voteBeats = ;' })) {
-        mkdirSync(join(folder, student));
-        writeFileSync(join(folder, student, 'vote.ts'), source);
-      }
-      const grade = async (...more: string[]): Promise<object> => {
-        const { out } = await zablab(['lab', 'grade', folder, '--seeds', '1', '--json', ...more]);
-        return gradingReportJson.parse(JSON.parse(out.replaceAll(/"ms": \d+/g, '"ms": 0')));
-      };
-      await work();
-      expect(await grade('--queue', redis.url)).toEqual(await grade('--jobs', '1'));
-    });
-
-    test("a hunt for a mutation of one's own goes to the worker that has its file, and no code goes with it", async () => {
       const [mine, here, there] = [join(newFolder(), 'mine.mjs'), newFolder(), newFolder()];
       writeFileSync(
         mine,
@@ -168,8 +164,8 @@ suite('redis', findRedis(), () => {
       expect(await shared).toBe(1);
       expect(await hunt('--jobs', '1', '--out', here)).toBe(1);
       expect(filesIn(there)).toEqual(filesIn(here));
-    });
-  });
+    },
+  );
 
   test('a worker from a different build takes no jobs, and both sides say why', async () => {
     const other = newFolder();

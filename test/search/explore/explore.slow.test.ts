@@ -8,8 +8,7 @@ import { explorationResult, startExploration, type ExplorationResult } from '../
 import { parseScenario, type Scenario } from '../../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd, type RunOptions } from '../../../src/simulation/run-scenario.ts';
 import { formatScheduledScenario } from '../../../src/search/explore/scheduled-scenario.ts';
-import { longBecause } from '../../support/long-test.ts';
-import { inFullRun, IS_FULL_RUN, repeats } from '../../support/sample.ts';
+import { IS_FULL_RUN, repeats } from '../../support/sample.ts';
 
 function model(name: string): Scenario {
   const file = `scenarios/models/${name}.yaml`;
@@ -44,29 +43,21 @@ test('fine exploration of one write covers more orders and finds the same outcom
   expect(explored.outcomes).toEqual(exploreModel('one-write').outcomes);
 });
 
-inFullRun(() => {
-  test(
-    'coarse exploration of two writers finds exactly two outcomes, one for each winner',
-    longBecause('it visits every state of the model'),
-    () => {
-      const { outcomes, ...explored } = exploreModel('two-writers');
-      expect(sizeOf({ outcomes, ...explored })).toEqual({ states: 5955, transitions: 20_711, depth: 27, ends: 2, stopped: null });
-      expect(outcomes.map((outcome) => outcome.slice(outcome.indexOf('alice')))).toEqual([
-        'alice 1: NODEEXISTS; bob 1: OK',
-        'alice 1: OK; bob 1: NODEEXISTS',
-      ]);
-    },
-  );
+test('coarse exploration of two writers finds exactly two outcomes, one for each winner', { tags: ['full'] }, () => {
+  const { outcomes, ...explored } = exploreModel('two-writers');
+  expect(sizeOf({ outcomes, ...explored })).toEqual({ states: 5955, transitions: 20_711, depth: 27, ends: 2, stopped: null });
+  expect(outcomes.map((outcome) => outcome.slice(outcome.indexOf('alice')))).toEqual([
+    'alice 1: NODEEXISTS; bob 1: OK',
+    'alice 1: OK; bob 1: NODEEXISTS',
+  ]);
 });
 
-inFullRun(() => {
-  test('with one power loss, fine exploration reaches every outcome that coarse exploration does', () => {
-    const fine = exploreModel('one-write', { mode: 'fine' }, { powerLosses: 1 });
-    const coarse = exploreModel('one-write', {}, { powerLosses: 1 });
-    expect([coarse.states, coarse.stopped, fine.states, fine.stopped]).toEqual([372, null, 25_148, null]);
-    expect(coarse.outcomes.filter((outcome) => !fine.outcomes.includes(outcome))).toEqual([]);
-    expect([coarse.outcomes.length, fine.outcomes.length]).toEqual([13, 24]);
-  });
+test('with one power loss, fine exploration reaches every outcome that coarse exploration does', { tags: ['full'] }, () => {
+  const fine = exploreModel('one-write', { mode: 'fine' }, { powerLosses: 1 });
+  const coarse = exploreModel('one-write', {}, { powerLosses: 1 });
+  expect([coarse.states, coarse.stopped, fine.states, fine.stopped]).toEqual([372, null, 25_148, null]);
+  expect(coarse.outcomes.filter((outcome) => !fine.outcomes.includes(outcome))).toEqual([]);
+  expect([coarse.outcomes.length, fine.outcomes.length]).toEqual([13, 24]);
 });
 
 test('ZOOKEEPER-4394: breadth-first search finds a shortest path to the bad commit, and no violation with the fix', () => {

@@ -14,8 +14,7 @@ import { frameAt } from '../../../web/worker/frame.ts';
 import { openSession } from '../../../web/worker/perform-action.ts';
 import { runText, scenarioWith } from '../../programs/run-program.ts';
 import { NOTHING } from '../../web/moment.ts';
-import { longBecause } from '../../support/long-test.ts';
-import { everyNth, inFullRun } from '../../support/sample.ts';
+import { everyNth } from '../../support/sample.ts';
 
 function firstRepro(script: string, mutations: readonly string[] = []): string {
   const settings = { preset: 'fixed', mutations, without: [], strategy: 'full', properties: [], ensemble: null, script } as const;
@@ -30,7 +29,6 @@ function explain(text: string) {
 
 test.for(everyNth([0, 1, 2, 3, 4], 5, 1))(
   'classic mistake %i is found and blamed on the application, and its faults are harmless with the safeguard',
-  longBecause('it hunts an application and explains the result'),
   (i) => {
     const repro = firstRepro(classicMistakes()[i]!);
     const { blame, steps } = explain(repro);
@@ -41,7 +39,7 @@ test.for(everyNth([0, 1, 2, 3, 4], 5, 1))(
   },
 );
 
-test("a bug of ZooKeeper isn't blamed on the application", longBecause('it hunts an application and explains the result'), () => {
+test("a bug of ZooKeeper isn't blamed on the application", () => {
   expect(explain(firstRepro(correctApplications()[0]!, ['ephemerals-not-deleted'])).blame).toMatch(/^ZooKeeper broke its rule/);
 });
 
@@ -80,31 +78,21 @@ test('chaos injects only the faults that a client allows', () => {
   expect([...new Set(faults)].sort()).toEqual(['kill pool', 'pause sleepy']);
 });
 
-test(
-  "the workbench's search finds an application's bug, and keeps the recovery phase",
-  longBecause('it searches for a violation and minimizes it'),
-  () => {
-    const text = classicMistakes()[1]!;
-    const scenario = parseScenario(text, 'app');
-    const from = playScript(scenario, {}).simulation.ensemble.world.events;
-    const { search, steps } = startFaultSearch(scenario, {}, from);
-    runToCompletion(steps);
-    const { event, clicks } = search.found!;
-    expect(clicks.map(({ line }) => line.replace(/\d/, ''))).toEqual(['{"kill":"provider"}', '{"recover":"all"}']);
-    const session = openSession({ text, file: 'app', event: from });
-    applyFaultSearchResult(session, { event: from, clicks, until: event }, () => {});
-    expect(frameAt(session, NOTHING).invariants.first).toMatchObject({ id: 'I-APP', event });
-  },
-);
+test("the workbench's search finds an application's bug, and keeps the recovery phase", () => {
+  const text = classicMistakes()[1]!;
+  const scenario = parseScenario(text, 'app');
+  const from = playScript(scenario, {}).simulation.ensemble.world.events;
+  const { search, steps } = startFaultSearch(scenario, {}, from);
+  runToCompletion(steps);
+  const { event, clicks } = search.found!;
+  expect(clicks.map(({ line }) => line.replace(/\d/, ''))).toEqual(['{"kill":"provider"}', '{"recover":"all"}']);
+  const session = openSession({ text, file: 'app', event: from });
+  applyFaultSearchResult(session, { event: from, clicks, until: event }, () => {});
+  expect(frameAt(session, NOTHING).invariants.first).toMatchObject({ id: 'I-APP', event });
+});
 
-inFullRun(() => {
-  test(
-    "the workbench's search shortens a pause to little more than the session timeout",
-    longBecause('it searches for a violation and minimizes it'),
-    () => {
-      const { search, steps } = startFaultSearch(parseScenario(classicMistakes()[0]!, 'app'), {}, null);
-      runToCompletion(steps);
-      expect(search.found!.clicks.at(-1)!.at).toBeLessThan(13_000_000);
-    },
-  );
+test("the workbench's search shortens a pause to little more than the session timeout", { tags: ['full'] }, () => {
+  const { search, steps } = startFaultSearch(parseScenario(classicMistakes()[0]!, 'app'), {}, null);
+  runToCompletion(steps);
+  expect(search.found!.clicks.at(-1)!.at).toBeLessThan(13_000_000);
 });

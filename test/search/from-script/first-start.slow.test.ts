@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { runSeedRange } from '../../../src/search/hunt/campaign.ts';
 import { scenarioWith } from '../../programs/run-program.ts';
-import { longBecause } from '../../support/long-test.ts';
 import { repeats } from '../../support/sample.ts';
 
 function hunt(setUp: string, script: readonly object[], skipsFirstStart = false) {
@@ -28,17 +27,13 @@ function hunt(setUp: string, script: readonly object[], skipsFirstStart = false)
 
 const READY = { until: 'app reports role ready' };
 
-test(
-  "extra runs find a first start that isn't atomic, and each seed keeps its own run",
-  longBecause('it hunts an application twice'),
-  () => {
-    const setUp = `if (!(await zk.exists('/app'))) { await zk.create('/app'); await zk.create('/app/config', '1'); }`;
-    const [now, before] = [hunt(setUp, [READY]), hunt(setUp, [READY], true)];
-    expect(now.find(({ find }) => find !== null)?.find?.repro).toContain('violates: I-APP');
-    expect(before.flatMap(({ find }) => find ?? [])).toEqual([]);
-    expect(now.map(({ result }) => result.events)).toEqual(before.map(({ result }) => result.events));
-  },
-);
+test("extra runs find a first start that isn't atomic, and each seed keeps its own run", () => {
+  const setUp = `if (!(await zk.exists('/app'))) { await zk.create('/app'); await zk.create('/app/config', '1'); }`;
+  const [now, before] = [hunt(setUp, [READY]), hunt(setUp, [READY], true)];
+  expect(now.find(({ find }) => find !== null)?.find?.repro).toContain('violates: I-APP');
+  expect(before.flatMap(({ find }) => find ?? [])).toEqual([]);
+  expect(now.map(({ result }) => result.events)).toEqual(before.map(({ result }) => result.events));
+});
 
 test.for([{ ...READY, within: '3s' }, { wait: '3s' }])("a setup that a fault delays past %j isn't a finding", (wait) => {
   const setUp = `for (const path of ['/app', '/app/config']) if (!(await zk.exists(path))) await zk.create(path);`;

@@ -11,8 +11,7 @@ import { currentShrinkResult } from '../../../src/search/shrink/shrink.ts';
 import { HUNT_STRATEGIES, makeHuntPlan } from '../../../src/search/strategies/strategy.ts';
 import { openRun, runToEnd } from '../../../src/simulation/run-scenario.ts';
 import { acquireLock } from '../../../src/zookeeper/client/lock-recipe.ts';
-import { longBecause } from '../../support/long-test.ts';
-import { inFullRun, repeats } from '../../support/sample.ts';
+import { IS_FULL_RUN, repeats } from '../../support/sample.ts';
 
 const FIXED: HuntSettings = { preset: 'fixed', mutations: [], without: [], strategy: 'full', properties: [], ensemble: null };
 
@@ -34,7 +33,7 @@ test('the strategy `full` reaches every rare state, and its runs end with a work
   }
   expect(unfinished).toEqual([]);
   expect(totals.rareStates.size).toBeGreaterThan(1);
-  inFullRun(() => expect(RARE_STATE_NAMES.filter((name) => !totals.rareStates.has(name))).toEqual([]));
+  if (IS_FULL_RUN) expect(RARE_STATE_NAMES.filter((name) => !totals.rareStates.has(name))).toEqual([]);
   expect(totals.exercised.get('I-WORK')).toBeGreaterThan(0.8 * totals.runs);
 });
 
@@ -62,21 +61,15 @@ const hangs: Decisions['client']['acquires'] = function* (path, tag, decide) {
   return outcome;
 };
 
-inFullRun(() => {
-  test('a lock that hangs is a counterexample that replays and shrinks', longBecause('it minimizes a run with an acceptance phase'), () => {
-    const { id } = addCustomMutation(
-      { id: 'lock-hangs', edits: [{ layer: 'client', set: 'acquires', to: hangs }] },
-      '',
-      BUG_FREE_DECISIONS,
-    );
-    const find = firstFind({ mutations: [id] }, 20);
-    expect(find).toMatchObject({ property: 'I-WORK', kind: 'recipe-hangs', mutations: [id] });
-    expect(runToEnd(openRun(parseScenario(find.repro ?? '', 'found.yaml')))).toMatchObject({ ok: true, violation: { id: 'I-WORK' } });
-    const shrinker = startCounterexampleShrinker(find, FIXED);
-    if (shrinker === null) throw new Error('the counterexample violates nothing');
-    while (shrinker.passes.next().done !== true);
-    expect(currentShrinkResult(shrinker.smallest.open).deviations).toBeLessThanOrEqual(6);
-  });
+test('a lock that hangs is a counterexample that replays and shrinks', { tags: ['full'] }, () => {
+  const { id } = addCustomMutation({ id: 'lock-hangs', edits: [{ layer: 'client', set: 'acquires', to: hangs }] }, '', BUG_FREE_DECISIONS);
+  const find = firstFind({ mutations: [id] }, 20);
+  expect(find).toMatchObject({ property: 'I-WORK', kind: 'recipe-hangs', mutations: [id] });
+  expect(runToEnd(openRun(parseScenario(find.repro ?? '', 'found.yaml')))).toMatchObject({ ok: true, violation: { id: 'I-WORK' } });
+  const shrinker = startCounterexampleShrinker(find, FIXED);
+  if (shrinker === null) throw new Error('the counterexample violates nothing');
+  while (shrinker.passes.next().done !== true);
+  expect(currentShrinkResult(shrinker.smallest.open).deviations).toBeLessThanOrEqual(6);
 });
 
 test.for([

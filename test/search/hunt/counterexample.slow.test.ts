@@ -12,7 +12,6 @@ import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd } from '../../../src/simulation/run-scenario.ts';
 import { makeEnsemble } from '../../../src/ensemble/ensemble.ts';
 import { ensembleSpecForPlan } from '../../../src/search/hunt/hunt-run.ts';
-import { longBecause } from '../../support/long-test.ts';
 import { repeats } from '../../support/sample.ts';
 
 const selectionOf = (...mutations: string[]): BugSelection => ({ preset: 'fixed', mutations, without: [] });
@@ -54,7 +53,7 @@ test("a hunt's I-LIVE violation is reproduced even when it falls between the hun
   expect.unreachable('no run of the theme has it');
 });
 
-test('a counterexample can include added servers, and they keep their names', longBecause('it hunts until it finds one'), () => {
+test('a counterexample can include added servers, and they keep their names', () => {
   const selection = selectionOf('ZOOKEEPER-2172');
   for (let seed = 1; seed <= 100; seed++) {
     const result = runHuntPlan(makeHuntPlan('members', String(seed)), decisionsForBugs(selection), { stops: true, properties: ['I-CFG'] });
@@ -71,7 +70,7 @@ test('a counterexample can include added servers, and they keep their names', lo
   expect.unreachable('no run of the strategy has it');
 });
 
-test('every hunt action survives a round trip through a script line', longBecause('it needs enough runs to draw each verb'), () => {
+test('every hunt action survives a round trip through a script line', () => {
   const verbs = new Set<string>();
   for (const strategy of ['episodes', 'themes', 'random'] as const) {
     for (let seed = 1; seed <= repeats(12, 6); seed++) {
@@ -103,34 +102,30 @@ test('every hunt action survives a round trip through a script line', longBecaus
   );
 });
 
-test(
-  'every strategy makes the same choices with and without mutations until the runs diverge',
-  longBecause('it runs every strategy twice'),
-  () => {
-    const mutated = decisionsForBugs(selectionOf('ZOOKEEPER-3911', 'ack-before-fsync', 'no-lastzxid-check'));
-    let diverged = 0;
-    for (const strategy of HUNT_STRATEGIES.filter((name) => name !== 'walks')) {
-      for (let seed = 1; seed <= repeats(6, 1); seed++) {
-        const [plain, other] = [BUG_FREE_DECISIONS, mutated].map((decisions) => {
-          const hashes: string[] = [];
-          const result = runHuntPlan(makeHuntPlan(strategy, String(seed)), decisions, {
-            onEvent: ({ hash, now }) => hashes.push(`${now} ${hash.hi} ${hash.lo}`),
-          });
-          return { hashes, result };
+test('every strategy makes the same choices with and without mutations until the runs diverge', () => {
+  const mutated = decisionsForBugs(selectionOf('ZOOKEEPER-3911', 'ack-before-fsync', 'no-lastzxid-check'));
+  let diverged = 0;
+  for (const strategy of HUNT_STRATEGIES.filter((name) => name !== 'walks')) {
+    for (let seed = 1; seed <= repeats(6, 1); seed++) {
+      const [plain, other] = [BUG_FREE_DECISIONS, mutated].map((decisions) => {
+        const hashes: string[] = [];
+        const result = runHuntPlan(makeHuntPlan(strategy, String(seed)), decisions, {
+          onEvent: ({ hash, now }) => hashes.push(`${now} ${hash.hi} ${hash.lo}`),
         });
-        expect(plain?.result.plan.head).toEqual(other?.result.plan.head);
-        const at = plain?.hashes.findIndex((hash, i) => hash !== other?.hashes[i]) ?? -1;
-        if (at === -1) continue;
-        diverged += 1;
-        const before = (acts: typeof plain): unknown[] => acts?.result.acts.filter(({ event }) => event <= at) ?? [];
-        expect(before(plain)).toEqual(before(other));
-      }
+        return { hashes, result };
+      });
+      expect(plain?.result.plan.head).toEqual(other?.result.plan.head);
+      const at = plain?.hashes.findIndex((hash, i) => hash !== other?.hashes[i]) ?? -1;
+      if (at === -1) continue;
+      diverged += 1;
+      const before = (acts: typeof plain): unknown[] => acts?.result.acts.filter(({ event }) => event <= at) ?? [];
+      expect(before(plain)).toEqual(before(other));
     }
-    expect(diverged).toBeGreaterThan(repeats(10, 2));
-  },
-);
+  }
+  expect(diverged).toBeGreaterThan(repeats(10, 2));
+});
 
-test('a hunt identifies which of several mutations caused a violation', longBecause('it hunts until two different bugs have shown'), () => {
+test('a hunt identifies which of several mutations caused a violation', () => {
   const selection = selectionOf('ZOOKEEPER-2845', 'ZOOKEEPER-1412', 'ZOOKEEPER-1156', 'no-stepdown');
   const decisions = decisionsForBugs(selection);
   // Different runs may need different mutations of the four.

@@ -9,36 +9,31 @@ import { branchInfo } from '../../../web/worker/branches.ts';
 import { applyFaultSearchResult } from '../../../web/worker/apply-fault-search.ts';
 import { frameAt } from '../../../web/worker/frame.ts';
 import { NOTHING } from '../../web/moment.ts';
-import { longBecause } from '../../support/long-test.ts';
 import { repeats } from '../../support/sample.ts';
 
 const FILE = 'scenarios/basics/first-steps.yaml';
 const text = readFileSync(FILE, 'utf8');
 const EVENT = 700;
 
-test(
-  'with a bug enabled, the search finds a few clicks that make the current run violate an invariant',
-  longBecause('it searches for a violation and minimizes it'),
-  () => {
-    const mutations = ['commit-with-minority'];
-    const { search, steps } = startFaultSearch(parseScenario(text, FILE), { mutations }, EVENT);
-    while (steps.next().done !== true) expect(search.tries).toBeLessThan(200);
-    const { property, event, clicks } = search.found!;
-    expect(clicks.length).toBeLessThanOrEqual(12);
-    for (const { after } of clicks) expect(after).toBeGreaterThanOrEqual(EVENT);
-    const session = openSession({ text, file: FILE, overrides: { mutations }, clicks, event });
-    expect(frameAt(session, NOTHING).invariants.first).toMatchObject({ id: property, event });
+test('with a bug enabled, the search finds a few clicks that make the current run violate an invariant', () => {
+  const mutations = ['commit-with-minority'];
+  const { search, steps } = startFaultSearch(parseScenario(text, FILE), { mutations }, EVENT);
+  while (steps.next().done !== true) expect(search.tries).toBeLessThan(200);
+  const { property, event, clicks } = search.found!;
+  expect(clicks.length).toBeLessThanOrEqual(12);
+  for (const { after } of clicks) expect(after).toBeGreaterThanOrEqual(EVENT);
+  const session = openSession({ text, file: FILE, overrides: { mutations }, clicks, event });
+  expect(frameAt(session, NOTHING).invariants.first).toMatchObject({ id: property, event });
 
-    // If the session has already run further, the found future becomes a new branch, and the existing one stays.
-    const open = openSession({ text, file: FILE, overrides: { mutations }, event: EVENT + 100 });
-    applyFaultSearchResult(open, { event: EVENT, clicks, until: event }, () => {});
-    expect(frameAt(open, NOTHING).invariants.first).toMatchObject({ id: property, event });
-    expect(branchInfo(open).branches.map(({ from, events }) => [from, events])).toEqual([
-      [0, EVENT + 100],
-      [EVENT, event],
-    ]);
-  },
-);
+  // If the session has already run further, the found future becomes a new branch, and the existing one stays.
+  const open = openSession({ text, file: FILE, overrides: { mutations }, event: EVENT + 100 });
+  applyFaultSearchResult(open, { event: EVENT, clicks, until: event }, () => {});
+  expect(frameAt(open, NOTHING).invariants.first).toMatchObject({ id: property, event });
+  expect(branchInfo(open).branches.map(({ from, events }) => [from, events])).toEqual([
+    [0, EVENT + 100],
+    [EVENT, event],
+  ]);
+});
 
 test('without a bug, the search finds no violation', () => {
   const { search, steps } = startFaultSearch(parseScenario(text, FILE), {}, EVENT);

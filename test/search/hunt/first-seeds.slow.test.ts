@@ -4,20 +4,19 @@ import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { makeSeedRunner, runSeedRange, type HuntSettings } from '../../../src/search/hunt/campaign.ts';
 import { DEFAULT_STRATEGY } from '../../../src/search/strategies/strategy.ts';
-import { longBecause } from '../../support/long-test.ts';
 import { repeats } from '../../support/sample.ts';
 
 const FIXED: HuntSettings = { preset: 'fixed', mutations: [], without: [], strategy: DEFAULT_STRATEGY, properties: [], ensemble: null };
 
 // Varied runs, lasting faults, and walks only begin with the third chunk.
-test("a plain hunt's first three chunks violate nothing", longBecause('it checks 48 seeds of the default hunt'), () => {
+test("a plain hunt's first three chunks violate nothing", () => {
   const alarms = [...runSeedRange(FIXED, 1, 48)].filter(({ find, result }) => find !== null || result.isUndecided);
   expect(alarms.map(({ seed, find }) => `seed ${seed}: ${find?.property ?? 'no end'}`)).toEqual([]);
 });
 
 const SEEDS = repeats(500, 2);
 
-test(`the release script raises no alarm in the first ${SEEDS} seeds`, longBecause('it starts the command twice'), () => {
+test(`the release script raises no alarm in the first ${SEEDS} seeds`, () => {
   const argv = ['scripts/release-hunts.mjs', '--fixed', `1..${SEEDS}`, '--release', 'none', '--apps', 'none', '--jobs', '1'];
   const { status, stdout } = spawnSync(process.execPath, argv, { encoding: 'utf8' });
   expect(stdout).toMatch(new RegExp(`: ${SEEDS} runs .*\\nNo alarms`));

@@ -6,8 +6,7 @@ import type { Counterexample, HuntSettings } from '../../../src/search/hunt/camp
 import { searchForHarm } from '../../../src/search/hunt/harm.ts';
 import { getsLongSearch } from '../../../src/search/hunt/own-change.ts';
 import { fixedEnsembleOf } from '../../../src/search/strategies/base-scenario.ts';
-import { longBecause } from '../../support/long-test.ts';
-import { inFullRun, repeats } from '../../support/sample.ts';
+import { repeats } from '../../support/sample.ts';
 
 const SETTINGS: HuntSettings = { preset: 'fixed', mutations: [], without: [], strategy: 'random', properties: [], ensemble: null };
 const FIND: Counterexample = {
@@ -40,15 +39,13 @@ test('a harmless change gets 100 endings and 1,000 seeds, unless time is up afte
   expect(runs).toEqual(Array.from({ length: Math.min(1101, 201 + most) }, () => null));
 });
 
-inFullRun(() => {
-  test("runs that crash are reported, and don't end the search", longBecause('it counts all 1,101 runs of a long search'), () => {
-    const fail = (): boolean => {
-      throw new Error('oh');
-    };
-    const { id } = addCustomMutation({ id: 'crashes', edits: [{ layer: 'zab', set: 'containsQuorum', to: fail }] }, '', BUG_FREE_DECISIONS);
-    const ensemble = fixedEnsembleOf(parseScenario('name: Three servers\nclients: [a]\n', 'three'));
-    let asked = 0;
-    const runs = [...searchForHarm({ ...FIND, mutations: [id] }, { ...SETTINGS, ensemble, mutations: [id] }, () => ++asked < 0)];
-    expect([runs, asked]).toEqual([Array.from({ length: 1101 }, () => ({ seed: 1, kind: 'crash', message: 'Error: oh' })), 900]);
-  });
+test("runs that crash are reported, and don't end the search", { tags: ['full'] }, () => {
+  const fail = (): boolean => {
+    throw new Error('oh');
+  };
+  const { id } = addCustomMutation({ id: 'crashes', edits: [{ layer: 'zab', set: 'containsQuorum', to: fail }] }, '', BUG_FREE_DECISIONS);
+  const ensemble = fixedEnsembleOf(parseScenario('name: Three servers\nclients: [a]\n', 'three'));
+  let asked = 0;
+  const runs = [...searchForHarm({ ...FIND, mutations: [id] }, { ...SETTINGS, ensemble, mutations: [id] }, () => ++asked < 0)];
+  expect([runs, asked]).toEqual([Array.from({ length: 1101 }, () => ({ seed: 1, kind: 'crash', message: 'Error: oh' })), 900]);
 });

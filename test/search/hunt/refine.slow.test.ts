@@ -4,7 +4,6 @@ import { expect, test } from 'vitest';
 import { runChunk } from '../../../src/search/hunt/chunk.ts';
 import { addChunkReport, makeHunt, nextChunkTask } from '../../../src/search/hunt/hunt-state.ts';
 import { startRefinement } from '../../../src/search/hunt/refine.ts';
-import { longBecause } from '../../support/long-test.ts';
 import { sampleWhere } from '../../support/sample.ts';
 
 // Minimizing the first run that shows the harm would take over 3,000 runs for the first, and over 1,300 for the second.
@@ -15,7 +14,6 @@ const LONG_RUNS = [
 
 test.for(sampleWhere(LONG_RUNS, ({ runsMax }) => runsMax < 500))(
   'a long run of $bug that resists minimizing is replaced by a short one first',
-  longBecause('it searches for harm and minimizes it'),
   ({ bug, seed, runsMax, deviations }) => {
     const settings = {
       preset: 'fixed',

@@ -1,11 +1,6 @@
 import { test } from 'vitest';
-import { longBecause } from '../../support/long-test.ts';
 import { expectRandomRunsHold } from './swarm.ts';
 
-test(
-  'with random faults and seeds from 1, `fixed` violates no invariant, and the faults and sync modes occur',
-  longBecause('it checks a swarm of random runs'),
-  () => {
-    expectRandomRunsHold(1, 400);
-  },
-);
+test('with random faults and seeds from 1, `fixed` violates no invariant, and the faults and sync modes occur', () => {
+  expectRandomRunsHold(1, 400);
+});

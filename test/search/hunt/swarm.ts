@@ -7,7 +7,7 @@ import { runHuntPlan } from '../../../src/search/hunt/hunt-run.ts';
 import type { World } from '../../../src/kernel/world.ts';
 import type { HuntPlan } from '../../../src/search/strategies/plan.ts';
 import { SWARM_FAULTS, drawSwarmConfig, makeSwarmPlan } from '../../../src/search/strategies/swarm.ts';
-import { inFullRun, repeats } from '../../support/sample.ts';
+import { IS_FULL_RUN, repeats } from '../../support/sample.ts';
 
 /**
  * A range of seeds to run on `fixed`. In the full run, the files `swarm-*.test.ts` share at least ten million checked events, so that test
@@ -79,10 +79,10 @@ export function expectSwarmHolds({ first, last: lastOfAll, sample, planOf, event
   expect(events).toBeGreaterThan((eventsMin * sample) / count / 2);
   expect(missing.length, missing.join()).toBeLessThan(happens.length / 4);
   expect(unexercised.length, unexercised.join()).toBeLessThan(exercised.size / 4);
-  inFullRun(() => {
+  if (IS_FULL_RUN) {
     expect(events).toBeGreaterThan(eventsMin);
     expect(missing).toEqual([]);
     expect(unexercised).toEqual([]);
-  });
+  }
   return exercised;
 }

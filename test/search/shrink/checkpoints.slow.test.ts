@@ -8,7 +8,6 @@ import { scriptLinesOf, withKey, withScriptLines, type PlainMapping } from '../.
 import { runShrinkCandidate } from '../../../src/search/shrink/oracle.ts';
 import { prepareShrinkJob } from '../../../src/search/shrink/shrink.ts';
 import { withExtendedEndTime, withoutMutations } from '../../../src/search/shrink/state.ts';
-import { longBecause } from '../../support/long-test.ts';
 import { repeats, sampleOf } from '../../support/sample.ts';
 
 const editLines = (edit: (lines: readonly PlainMapping[], i: number) => PlainMapping[]) => (document: PlainMapping, i: number) =>
@@ -32,26 +31,22 @@ const FINDS = [
   ['snapshot-read-uncommitted', 'I-REC', 'full', 15],
 ] as const;
 
-test.for(sampleOf(FINDS, 1))(
-  'checkpoints save events, and change no result: %s',
-  longBecause('it runs each candidate twice'),
-  ([bug, property, strategy, seed], { onTestFinished }) => {
-    const { find } = makeSeedRunner({ preset: 'fixed', mutations: [bug], without: [], strategy, properties: [property], ensemble: null })(
-      seed,
-    );
-    const { best, wanted, least, checkpoints } = prepareShrinkJob(find!.repro!, 'found.yaml')!.shrinking;
-    const line = fc.nat(scriptLinesOf(best).length - 1);
-    const cases = fc.sample(fc.noBias(fc.tuple(fc.constantFrom(...EDITS), line, fc.constantFrom(700, 9000, 9000))), repeats(400, 40));
-    const runAll = (saved: typeof checkpoints | null) =>
-      cases.map(([edit, i, eventsMax]) => runShrinkCandidate(edit(withExtendedEndTime(best, least.at), i), wanted, eventsMax, saved));
+test.for(sampleOf(FINDS, 1))('checkpoints save events, and change no result: %s', ([bug, property, strategy, seed], { onTestFinished }) => {
+  const { find } = makeSeedRunner({ preset: 'fixed', mutations: [bug], without: [], strategy, properties: [property], ensemble: null })(
+    seed,
+  );
+  const { best, wanted, least, checkpoints } = prepareShrinkJob(find!.repro!, 'found.yaml')!.shrinking;
+  const line = fc.nat(scriptLinesOf(best).length - 1);
+  const cases = fc.sample(fc.noBias(fc.tuple(fc.constantFrom(...EDITS), line, fc.constantFrom(700, 9000, 9000))), repeats(400, 40));
+  const runAll = (saved: typeof checkpoints | null) =>
+    cases.map(([edit, i, eventsMax]) => runShrinkCandidate(edit(withExtendedEndTime(best, least.at), i), wanted, eventsMax, saved));
 
-    const expected = runAll(null);
-    let simulated = 0;
-    onTestFinished(() => onHeartbeat(null));
-    onHeartbeat(() => void simulated++);
+  const expected = runAll(null);
+  let simulated = 0;
+  onTestFinished(() => onHeartbeat(null));
+  onHeartbeat(() => void simulated++);
 
-    expect(runAll(checkpoints)).toEqual(expected);
-    expect(expected.some(({ checked }) => checked !== null)).toBe(true);
-    expect(simulated).toBeLessThan(0.75 * expected.reduce((sum, { events }) => sum + events, 0));
-  },
-);
+  expect(runAll(checkpoints)).toEqual(expected);
+  expect(expected.some(({ checked }) => checked !== null)).toBe(true);
+  expect(simulated).toBeLessThan(0.75 * expected.reduce((sum, { events }) => sum + events, 0));
+});

@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { lowerCounts } from '../../../src/search/shrink/counts.ts';
 import { countSteps, ensembleOf } from '../../../src/search/shrink/document.ts';
 import { currentShrinkResult, prepareShrinkJob, type ShrinkJob } from '../../../src/search/shrink/shrink.ts';
-import { longBecause } from '../../support/long-test.ts';
 
 const bugText = (name: string): string => readFileSync(`scenarios/bugs/${name}.yaml`, 'utf8');
 
@@ -41,7 +40,7 @@ test.for([
   expect(runs).toBeLessThan(60);
 });
 
-test('a counterexample with a high count ends up as short as one with a low count', longBecause('it minimizes two counterexamples'), () => {
+test('a counterexample with a high count ends up as short as one with a low count', () => {
   const text = bugText('zookeeper-1277');
   expect(minimize(inflate(text, 'maxCounter', 20)).deviations).toBeLessThanOrEqual(minimize(text).deviations);
 });

@@ -11,7 +11,6 @@ import { expectedViolations } from '../../../src/simulation/outcome.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd } from '../../../src/simulation/run-scenario.ts';
 import { formatScheduledScenario } from '../../../src/search/explore/scheduled-scenario.ts';
-import { longBecause } from '../../support/long-test.ts';
 import { noisyCounterexample } from '../../support/noise.ts';
 import { everyNth } from '../../support/sample.ts';
 
@@ -68,27 +67,19 @@ describe("R21: shrinking removes what a bug doesn't need", () => {
     'zookeeper-4712',
   ];
 
-  test.for(everyNth(names, 3))(
-    '%s with 25 extra lines shrinks to at most 12 deviations and still replays',
-    longBecause('it minimizes a long script'),
-    (name) => {
-      const text = noisy(name, 25);
-      expect(countSteps(opened(text).shrinking.best)).toBeGreaterThan(25);
-      expectSmall(text, 12);
-    },
-  );
+  test.for(everyNth(names, 3))('%s with 25 extra lines shrinks to at most 12 deviations and still replays', (name) => {
+    const text = noisy(name, 25);
+    expect(countSteps(opened(text).shrinking.best)).toBeGreaterThan(25);
+    expectSmall(text, 12);
+  });
 });
 
-test(
-  'shrinking replaces a preset with the mutation that caused the violation',
-  longBecause("it minimizes a run with all of a release's bugs"),
-  () => {
-    const text = bugText('zookeeper-4643').replace('mutations: ZOOKEEPER-4643', 'preset: 3.8.0');
-    const { scenario } = expectSmall(text, 12);
-    expect(scenario.document.preset).toBeUndefined();
-    expect(scenario.document.mutations).toHaveLength(1);
-  },
-);
+test('shrinking replaces a preset with the mutation that caused the violation', () => {
+  const text = bugText('zookeeper-4643').replace('mutations: ZOOKEEPER-4643', 'preset: 3.8.0');
+  const { scenario } = expectSmall(text, 12);
+  expect(scenario.document.preset).toBeUndefined();
+  expect(scenario.document.mutations).toHaveLength(1);
+});
 
 test('shrinking reduces five servers to three and removes unneeded clients', () => {
   const text = bugText('ephemerals-not-deleted')
@@ -100,7 +91,7 @@ test('shrinking reduces five servers to three and removes unneeded clients', () 
   expect(scenario.document.clients?.length ?? 0).toBeLessThanOrEqual(1);
 });
 
-test('a schedule found by exploration shrinks to at most 12 deviations', longBecause('it explores, and then minimizes'), () => {
+test('a schedule found by exploration shrinks to at most 12 deviations', () => {
   const scenario = parseScenario(readFileSync('scenarios/models/joining-follower.yaml', 'utf8'), 'model');
   const model = buildExplorationModel(scenario, { mutations: ['ZOOKEEPER-4394'] }, {});
   const exploration = startExploration(model);
@@ -114,14 +105,14 @@ test('a schedule found by exploration shrinks to at most 12 deviations', longBec
   expectSmall(text, 12);
 });
 
-test('shrinking is deterministic, and shrinking again keeps the same number of deviations', longBecause('it minimizes three times'), () => {
+test('shrinking is deterministic, and shrinking again keeps the same number of deviations', () => {
   const text = noisy('first-snapshot-not-fsynced', 10);
   const first = shrunk(text);
   expect(shrunk(text).text).toBe(first.text);
   expect(shrunk(first.text).deviations).toBe(first.deviations);
 });
 
-test('every intermediate result of shrinking still violates the invariant', longBecause('it replays each result'), () => {
+test('every intermediate result of shrinking still violates the invariant', () => {
   const open = opened(noisy('zookeeper-4394', 10));
   let fewest = open.from;
   for (let i = 0; open.passes.next().done !== true; i++) {
@@ -132,11 +123,8 @@ test('every intermediate result of shrinking still violates the invariant', long
   expect(fewest).toBeLessThan(open.from);
 });
 
-test(
-  'shrinking ends the faults earlier when no single line of a liveness failure can be removed',
-  longBecause('each candidate has to run until it counts as stuck'),
-  () => {
-    const { shrinking, from } = opened(`name: an election that never ends
+test('shrinking ends the faults earlier when no single line of a liveness failure can be removed', () => {
+  const { shrinking, from } = opened(`name: an election that never ends
 seed: episodes 5006
 mutations: vote-without-epoch
 mode: coarse
@@ -178,39 +166,34 @@ script:
 expect:
   - violates: I-LIVE
 `);
-    const pass = endFaultsEarlier(shrinking);
-    while (pass.next().done !== true);
-    expect(countSteps(shrinking.best)).toBeLessThan(from);
-  },
-);
+  const pass = endFaultsEarlier(shrinking);
+  while (pass.next().done !== true);
+  expect(countSteps(shrinking.best)).toBeLessThan(from);
+});
 
-test(
-  'a counterexample that stays long is replaced by a shorter one for the same bug',
-  longBecause('it minimizes several counterexamples'),
-  () => {
-    const settings = {
-      preset: 'fixed',
-      mutations: ['log-before-propose'],
-      without: [],
-      strategy: 'mixed',
-      properties: [],
-      ensemble: null,
-    } as const;
-    const counterexamples = [...runSeedRange({ ...settings, properties: ['I-INT'] }, 230, 230)].flatMap(({ find }) => find ?? []);
-    expect(counterexamples).toHaveLength(1);
-    for (const find of counterexamples) {
-      const open = startCounterexampleShrinker(find, settings, 1);
-      if (open === null) throw new Error('the find violates nothing');
-      const { smallest, passes } = open;
-      const first = smallest.open;
-      while (passes.next().done !== true);
-      expect(countSteps(first.shrinking.best)).toBeGreaterThan(1);
-      expect(currentShrinkResult(smallest.open).deviations).toBeLessThanOrEqual(1);
-      expect(smallest.find).toMatchObject({ property: 'I-INT', mutations: ['log-before-propose'] });
-      expect(smallest.find.seed).not.toBe(230);
-    }
-  },
-);
+test('a counterexample that stays long is replaced by a shorter one for the same bug', () => {
+  const settings = {
+    preset: 'fixed',
+    mutations: ['log-before-propose'],
+    without: [],
+    strategy: 'mixed',
+    properties: [],
+    ensemble: null,
+  } as const;
+  const counterexamples = [...runSeedRange({ ...settings, properties: ['I-INT'] }, 230, 230)].flatMap(({ find }) => find ?? []);
+  expect(counterexamples).toHaveLength(1);
+  for (const find of counterexamples) {
+    const open = startCounterexampleShrinker(find, settings, 1);
+    if (open === null) throw new Error('the find violates nothing');
+    const { smallest, passes } = open;
+    const first = smallest.open;
+    while (passes.next().done !== true);
+    expect(countSteps(first.shrinking.best)).toBeGreaterThan(1);
+    expect(currentShrinkResult(smallest.open).deviations).toBeLessThanOrEqual(1);
+    expect(smallest.find).toMatchObject({ property: 'I-INT', mutations: ['log-before-propose'] });
+    expect(smallest.find.seed).not.toBe(230);
+  }
+});
 
 test("a scenario without a violation isn't shrunk", () => {
   expect(prepareShrinkJob(bugText('zookeeper-4643').replace(/^mutations:.*$/m, ''), 'repro.yaml')).toBeNull();

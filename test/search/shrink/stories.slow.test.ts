@@ -15,8 +15,6 @@ import { currentShrinkResult, prepareShrinkJob } from '../../../src/search/shrin
 import { findStrategy, makeHuntPlan } from '../../../src/search/strategies/strategy.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
-import { longBecause } from '../../support/long-test.ts';
-import { inFullRun } from '../../support/sample.ts';
 
 const half = (sids: readonly number[], voters: readonly number[]) => 2 * voters.filter((sid) => sids.includes(sid)).length >= voters.length;
 const { id: HALF } = addCustomMutation({ id: 'half', edits: [{ layer: 'zab', set: 'containsQuorum', to: half }] }, '', BUG_FREE_DECISIONS);
@@ -56,23 +54,19 @@ test("minimizing removes the load and the settings that didn't matter", () => {
   expect(Object.keys(after.scenario.document.ensemble ?? {})).toEqual([]);
 });
 
-test(
-  '"Minimized from" counts the run that was minimized, if that replaced the one that was found',
-  longBecause('it hunts and minimizes'),
-  () => {
-    const settings = settingsFor('ephemerals-not-deleted', { properties: ['I-EPH'] });
-    const hunt = makeHunt({ settings, first: 33, last: 100, shard: { index: 1, of: 1 }, goesOn: false, inSeedOrder: true });
-    const host = { now: () => 0, supervise: <T>(run: () => T): T => run() };
-    for (let task = nextChunkTask(hunt); task !== null; task = nextChunkTask(hunt)) addChunkReport(hunt, runChunk(task, host), task, 0);
-    const found = hunt.found[0]!;
-    const { refinement, steps } = startRefinement(found, settings, { minimizes: true });
-    while (steps.next().done !== true);
-    const { reproSeed, deviationsBefore } = refinement.result();
-    const [plain] = runSeedRange({ ...settings, strategy: findStrategy(found.strategy)! }, reproSeed, reproSeed);
-    expect(deviationsBefore).not.toBe(found.deviations);
-    expect(deviationsBefore).toBe(prepareShrinkJob(plain!.find!.repro!, 'plain.yaml')?.from);
-  },
-);
+test('"Minimized from" counts the run that was minimized, if that replaced the one that was found', () => {
+  const settings = settingsFor('ephemerals-not-deleted', { properties: ['I-EPH'] });
+  const hunt = makeHunt({ settings, first: 33, last: 100, shard: { index: 1, of: 1 }, goesOn: false, inSeedOrder: true });
+  const host = { now: () => 0, supervise: <T>(run: () => T): T => run() };
+  for (let task = nextChunkTask(hunt); task !== null; task = nextChunkTask(hunt)) addChunkReport(hunt, runChunk(task, host), task, 0);
+  const found = hunt.found[0]!;
+  const { refinement, steps } = startRefinement(found, settings, { minimizes: true });
+  while (steps.next().done !== true);
+  const { reproSeed, deviationsBefore } = refinement.result();
+  const [plain] = runSeedRange({ ...settings, strategy: findStrategy(found.strategy)! }, reproSeed, reproSeed);
+  expect(deviationsBefore).not.toBe(found.deviations);
+  expect(deviationsBefore).toBe(prepareShrinkJob(plain!.find!.repro!, 'plain.yaml')?.from);
+});
 
 /** s3 and s4 commit a session and a write, and then s1 and s2 go on without either. */
 const SPLIT = `name: split
@@ -91,12 +85,10 @@ test("minimizing keeps a lost write, although the session alone would do, and na
   expect(parseScenario(text, 'small.yaml').document.name).toBe('I-LOSS violated after a change to containsQuorum');
 });
 
-inFullRun(() => {
-  test('a run that loses only a session or a reconfiguration gives way to one that loses a write', () => {
-    const losesNoWrite = (repro: string): boolean => prepareShrinkJob(repro, 'found.yaml')?.shrinking.checked.losesWrite === false;
-    const { open } = minimizeFirst(settingsFor(HALF, { properties: ['I-LOSS'] }), SEEDS, losesNoWrite);
-    expect(open.shrinking.checked.losesWrite).toBe(true);
-  });
+test('a run that loses only a session or a reconfiguration gives way to one that loses a write', { tags: ['full'] }, () => {
+  const losesNoWrite = (repro: string): boolean => prepareShrinkJob(repro, 'found.yaml')?.shrinking.checked.losesWrite === false;
+  const { open } = minimizeFirst(settingsFor(HALF, { properties: ['I-LOSS'] }), SEEDS, losesNoWrite);
+  expect(open.shrinking.checked.losesWrite).toBe(true);
 });
 
 const SHORT_TICKS = 'tickTime: 200ms, maxNotificationInterval: 1s';

@@ -13,8 +13,7 @@ import { listHuntPlans, makeHuntPlan, type StrategyName } from '../../../src/sea
 import { scenarioServers } from '../../../src/simulation/ensemble-spec.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
-import { longBecause } from '../../support/long-test.ts';
-import { inFullRun, repeats, sampleWhere } from '../../support/sample.ts';
+import { repeats, sampleWhere } from '../../support/sample.ts';
 
 const FIXED: HuntSettings = { preset: 'fixed', mutations: [], without: [], strategy: 'thorough', properties: [], ensemble: null };
 
@@ -40,7 +39,6 @@ const SEEDS_WITH_MORE_RUNS = [
 
 test.for(sampleWhere(SEEDS_WITH_MORE_RUNS, ({ seed }) => seed === 37))(
   'seed $seed keeps its varied run, and the totals count seeds',
-  longBecause('it runs three seeds with two strategies'),
   ({ seed, added }) => {
     const [thorough, varied] = [totalsOf('thorough', seed - 1, seed + 1), totalsOf('varied', seed - 1, seed + 1)];
     const addedEvents = added.reduce((sum, strategy) => sum + totalsOf(strategy, seed, seed).events, 0);
@@ -51,30 +49,26 @@ test.for(sampleWhere(SEEDS_WITH_MORE_RUNS, ({ seed }) => seed === 37))(
   },
 );
 
-test(
-  'lasting runs hold faults for seconds, draw dns and workloads, and violate nothing',
-  longBecause('it needs enough runs to draw each kind of fault'),
-  () => {
-    const verbs = new Set<string | null>();
-    const violated: number[] = [];
-    let longestUs = 0;
-    for (const seed of seedsUpTo(repeats(30, 10))) {
-      const { acts, names, violations } = runHuntPlan(makeHuntPlan('lasting', String(seed)), BUG_FREE_DECISIONS, { stops: true });
-      if (violations.length > 0) violated.push(seed);
-      for (const { action } of acts) verbs.add(verbOfAction(action, names));
-      // A counterexample has to contain every action.
-      expect(acts.filter(({ action }) => actionToScriptLine(action, names) === null)).toEqual([]);
+test('lasting runs hold faults for seconds, draw dns and workloads, and violate nothing', () => {
+  const verbs = new Set<string | null>();
+  const violated: number[] = [];
+  let longestUs = 0;
+  for (const seed of seedsUpTo(repeats(30, 10))) {
+    const { acts, names, violations } = runHuntPlan(makeHuntPlan('lasting', String(seed)), BUG_FREE_DECISIONS, { stops: true });
+    if (violations.length > 0) violated.push(seed);
+    for (const { action } of acts) verbs.add(verbOfAction(action, names));
+    // A counterexample has to contain every action.
+    expect(acts.filter(({ action }) => actionToScriptLine(action, names) === null)).toEqual([]);
 
-      const [pause, resume] = ['pause', 'resume'].map((type) => acts.find(({ action }) => action.type === type));
-      if (pause !== undefined && resume !== undefined) longestUs = Math.max(longestUs, resume.at - pause.at);
-    }
-    expect(violated).toEqual([]);
-    expect(longestUs).toBeGreaterThan(5_000_000);
-    expect([...verbs]).toEqual(expect.arrayContaining(['dns', 'workload', 'cut', 'partition']));
-    const faults = [...verbs].filter((verb) => verb !== null && isFaultVerb(verb as never));
-    expect(DRAWN_FAULTS).toEqual(expect.arrayContaining(faults));
-  },
-);
+    const [pause, resume] = ['pause', 'resume'].map((type) => acts.find(({ action }) => action.type === type));
+    if (pause !== undefined && resume !== undefined) longestUs = Math.max(longestUs, resume.at - pause.at);
+  }
+  expect(violated).toEqual([]);
+  expect(longestUs).toBeGreaterThan(5_000_000);
+  expect([...verbs]).toEqual(expect.arrayContaining(['dns', 'workload', 'cut', 'partition']));
+  const faults = [...verbs].filter((verb) => verb !== null && isFaultVerb(verb as never));
+  expect(DRAWN_FAULTS).toEqual(expect.arrayContaining(faults));
+});
 
 test("some servers get an ID above 127, but a user's ensemble stays as it is", () => {
   const heads = seedsUpTo(200).map((seed) => makeHuntPlan('lasting', String(seed)).head);
@@ -91,38 +85,30 @@ test.for([1, 2, 5])("lasting runs of a user's %i voters violate nothing", (voter
   expect(runs.flatMap(({ find }) => find ?? [])).toEqual([]);
 });
 
-inFullRun(() => {
-  test(
-    "the default hunt finds a session's oversized close in a lasting run, which `varied` misses",
-    longBecause('the bug needs a crowded session and lasting faults'),
-    async () => {
-      const { strategy, found } = JSON.parse((await hunt('--bug ZOOKEEPER-4306 --seeds 37..60 --no-shrink --json')).out);
-      expect(strategy).toBe('thorough');
-      expect(found).toMatchObject([{ strategy: 'lasting', mutations: ['ZOOKEEPER-4306'] }]);
+test("the default hunt finds a session's oversized close in a lasting run, which `varied` misses", { tags: ['full'] }, async () => {
+  const { strategy, found } = JSON.parse((await hunt('--bug ZOOKEEPER-4306 --seeds 37..60 --no-shrink --json')).out);
+  expect(strategy).toBe('thorough');
+  expect(found).toMatchObject([{ strategy: 'lasting', mutations: ['ZOOKEEPER-4306'] }]);
 
-      expect((await hunt(`--bug ZOOKEEPER-4306 --no-shrink --seed ${found[0].seed} --strategy thorough`)).code).toBe(1);
-      expect((await hunt(`--bug ZOOKEEPER-4306 --no-shrink --seed ${found[0].seed} --strategy varied`)).code).toBe(0);
-    },
-  );
+  expect((await hunt(`--bug ZOOKEEPER-4306 --no-shrink --seed ${found[0].seed} --strategy thorough`)).code).toBe(1);
+  expect((await hunt(`--bug ZOOKEEPER-4306 --no-shrink --seed ${found[0].seed} --strategy varied`)).code).toBe(0);
 });
 
 test('the story of an oversized close names the session that it ends', async () => {
   expect((await zablab(['explain', 'bugs/zookeeper-4306'])).out).toMatch(/, the end of \w+'s session/);
 });
 
-inFullRun(() => {
-  test("a lasting run's oversized close is saved as a short scenario that `explain` can tell", async () => {
-    const out = newFolder();
-    const [found] = JSON.parse((await hunt('--bug ZOOKEEPER-4306 --runs 60 --json --out', out)).out).found;
-    expect(found).toMatchObject({ strategy: 'lasting', mutations: ['ZOOKEEPER-4306'], shrunk: true });
-    expect(found.deviations).toBeLessThan(10);
+test("a lasting run's oversized close is saved as a short scenario that `explain` can tell", { tags: ['full'] }, async () => {
+  const out = newFolder();
+  const [found] = JSON.parse((await hunt('--bug ZOOKEEPER-4306 --runs 60 --json --out', out)).out).found;
+  expect(found).toMatchObject({ strategy: 'lasting', mutations: ['ZOOKEEPER-4306'], shrunk: true });
+  expect(found.deviations).toBeLessThan(10);
 
-    const file = readdirSync(out).find((name) => name.endsWith('.yaml'))!;
-    expect((await zablab(['explain', join(out, file)])).out).toMatch(/, the end of c\d's session/);
-  });
+  const file = readdirSync(out).find((name) => name.endsWith('.yaml'))!;
+  expect((await zablab(['explain', join(out, file)])).out).toMatch(/, the end of c\d's session/);
 });
 
-test('the report counts the lasting runs beside the seeds', longBecause('it takes a batch of walks'), async () => {
+test('the report counts the lasting runs beside the seeds', async () => {
   expect((await hunt('--seeds 33..37')).out).toContain('5 runs (and 2 more with lasting faults, plus walks for 1 seed), ');
   expect((await hunt('--seeds 33..34 --strategy varied')).out).toContain('2 runs, ');
 });

@@ -8,7 +8,6 @@ import { DRAWN_FAULTS, verbOfAction } from '../../../src/search/strategies/drawn
 import { OPERATION_NAMES } from '../../../src/search/strategies/generated-operations.ts';
 import type { HuntPlan } from '../../../src/search/strategies/plan.ts';
 import { makeHuntPlan, PLAIN_SEEDS } from '../../../src/search/strategies/strategy.ts';
-import { inFullRun } from '../../support/sample.ts';
 import { settingsDrawnFor, VARIED_SETTINGS } from './drawn-settings.ts';
 
 const SEEDS = 2000;
@@ -63,8 +62,6 @@ test('a few varied seeds bring many pairs together, and draw only the listed fau
   expect(unlisted).toEqual([]);
 });
 
-inFullRun(() => {
-  test(`every pair of a setting, a kind of request, and a kind of fault meets within ${SEEDS} seeds`, () => {
-    expect(findGaps(SEEDS)).toEqual({ missing: [], unlisted: [] });
-  });
+test(`every pair of a setting, a kind of request, and a kind of fault meets within ${SEEDS} seeds`, { tags: ['full'] }, () => {
+  expect(findGaps(SEEDS)).toEqual({ missing: [], unlisted: [] });
 });

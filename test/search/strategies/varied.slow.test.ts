@@ -13,7 +13,6 @@ import { DEFAULT_STRATEGY, HUNT_STRATEGIES, makeHuntPlan, PLAIN_SEEDS } from '..
 import { drawVariedSettings } from '../../../src/search/strategies/varied-settings.ts';
 import { zablab } from '../../support/command-line.ts';
 import { settingsDrawnFor, VARIED_SETTINGS } from './drawn-settings.ts';
-import { inFullRun } from '../../support/sample.ts';
 
 const seeds = (count: number): number[] => Array.from({ length: count }, (_, i) => PLAIN_SEEDS + i + 1);
 const plans = seeds(300).map((seed) => makeHuntPlan('varied', String(seed)));
@@ -61,27 +60,25 @@ test("the user's own ensemble keeps its settings and clients", () => {
   expect(seeds(60).some((seed) => makeHuntPlan('varied', String(seed), fixed).load !== undefined)).toBe(true);
 });
 
-inFullRun(() => {
-  test('the load sends requests while a fault lasts, a server synchronizes, or the membership changes', () => {
-    const met = new Set<string>();
-    for (const plan of plans.filter(({ load }) => load !== undefined)) {
-      const seenAt = new Map<string, number>();
-      runHuntPlan({ ...plan, isProbed: false, recoveryCheck: 'none' }, BUG_FREE_DECISIONS, {
-        properties: [],
-        onEvent: ({ record, now }) => {
-          for (const note of notesOf(record)) {
-            if (note.type === 'sync-plan' && note.withData) seenAt.set('synchronization', now);
-            if (note.type === 'reconfig-committed' && now > 600_000) seenAt.set('reconfiguration', now);
-            if (note.type === 'node-down') seenAt.set('crash', now);
-            if (note.type !== 'acted' || note.action.type !== 'invoke' || record.input === null) continue;
-            for (const [what, at] of seenAt) if (now - at < 2000) met.add(what);
-          }
-        },
-      });
-      if (met.size === 3) break;
-    }
-    expect([...met].toSorted()).toEqual(['crash', 'reconfiguration', 'synchronization']);
-  });
+test('the load sends requests while a fault lasts, a server synchronizes, or the membership changes', { tags: ['full'] }, () => {
+  const met = new Set<string>();
+  for (const plan of plans.filter(({ load }) => load !== undefined)) {
+    const seenAt = new Map<string, number>();
+    runHuntPlan({ ...plan, isProbed: false, recoveryCheck: 'none' }, BUG_FREE_DECISIONS, {
+      properties: [],
+      onEvent: ({ record, now }) => {
+        for (const note of notesOf(record)) {
+          if (note.type === 'sync-plan' && note.withData) seenAt.set('synchronization', now);
+          if (note.type === 'reconfig-committed' && now > 600_000) seenAt.set('reconfiguration', now);
+          if (note.type === 'node-down') seenAt.set('crash', now);
+          if (note.type !== 'acted' || note.action.type !== 'invoke' || record.input === null) continue;
+          for (const [what, at] of seenAt) if (now - at < 2000) met.add(what);
+        }
+      },
+    });
+    if (met.size === 3) break;
+  }
+  expect([...met].toSorted()).toEqual(['crash', 'reconfiguration', 'synchronization']);
 });
 
 test('some runs get replies in their old sessions from a bare quorum before the faults end for good', () => {

@@ -5,7 +5,6 @@ import type { SweepJson } from '../../../src/cli/hunt/sweep-report.ts';
 import { scenarioWith } from '../../programs/run-program.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
-import { longBecause } from '../../support/long-test.ts';
 import { everyNth, repeats } from '../../support/sample.ts';
 
 const fileOf = (name: string): string => `test/search/sweep/scenarios/${name}.yaml`;
@@ -25,7 +24,6 @@ const BROKEN = [
 
 test.for(everyNth(BROKEN, 2, 1))(
   'a sweep breaks %s, and each finding is that file with the fault added',
-  longBecause('it runs a whole sweep'),
   async ([name, expectation, cause, seeds]) => {
     const text = readFileSync(fileOf(name), 'utf8');
     const { code, findings } = await sweep(text, '--runs', seeds, '--out', newFolder());
@@ -87,7 +85,7 @@ test("a correct application isn't blamed for a setup that the fault has spoiled"
   expect(code).toBe(0);
 });
 
-test('an application is blamed for its own mistake after the setup', longBecause('it runs a whole sweep'), async () => {
+test('an application is blamed for its own mistake after the setup', async () => {
   const program = `export async function app(zk) {
     while (!(await zk.create('/jobs/a').catch(() => zk.sleep(500))));
     zk.report({ role: 'done' });

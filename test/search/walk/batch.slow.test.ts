@@ -10,7 +10,6 @@ import { DRAWN_FAULTS, verbOfAction } from '../../../src/search/strategies/drawn
 import type { FixedEnsemble } from '../../../src/search/strategies/plan.ts';
 import { runWalkBatch } from '../../../src/search/walk/batch.ts';
 import { openRun } from '../../../src/simulation/run-scenario.ts';
-import { longBecause } from '../../support/long-test.ts';
 import { sampleWhere } from '../../support/sample.ts';
 
 const properties = huntedProperties('all sessions');
@@ -21,7 +20,7 @@ const runBatch = (seed: number, ensemble: FixedEnsemble | null = null) =>
 const batches = [runBatch(23), runBatch(27)];
 const walks = batches.flatMap((batch) => batch.walks);
 
-test("a seed's batch doesn't depend on the batches before it", longBecause('it takes a batch of walks'), () => {
+test("a seed's batch doesn't depend on the batches before it", () => {
   expect(runBatch(23).walks.map(({ acts }) => acts)).toEqual(batches[0]!.walks.map(({ acts }) => acts));
 });
 
@@ -40,7 +39,7 @@ test('walks freeze, crash, and partition servers, and violate nothing', () => {
   expect(walks.flatMap(({ violations }) => violations)).toEqual([]);
 });
 
-test('every action of every walk can be written as a script line', longBecause('it takes a batch of walks'), () => {
+test('every action of every walk can be written as a script line', () => {
   // This seed would freeze a booting server's main thread, which has no name.
   for (const walk of runBatch(7).walks) {
     const script = actionsToScriptLines(walk);
@@ -62,13 +61,9 @@ const ENSEMBLES = [
   'network: { latency: 40ms }',
 ];
 
-test.for(sampleWhere(ENSEMBLES, (text) => text.includes('observers')))(
-  "walks keep a user's ensemble, and violate nothing: %j",
-  longBecause('it takes a batch of walks'),
-  (text) => {
-    const ensemble = fixedEnsembleOf(parseScenario(`name: mine\n${text}`, 'mine.yaml'));
-    const { plan, violations } = runBatch(1, ensemble).last.result;
-    expect(plan.head).toMatchObject(ensemble.head);
-    expect(violations).toEqual([]);
-  },
-);
+test.for(sampleWhere(ENSEMBLES, (text) => text.includes('observers')))("walks keep a user's ensemble, and violate nothing: %j", (text) => {
+  const ensemble = fixedEnsembleOf(parseScenario(`name: mine\n${text}`, 'mine.yaml'));
+  const { plan, violations } = runBatch(1, ensemble).last.result;
+  expect(plan.head).toMatchObject(ensemble.head);
+  expect(violations).toEqual([]);
+});

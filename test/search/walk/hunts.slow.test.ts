@@ -6,8 +6,6 @@ import { listWalkKinds, makeSeedRunner, type HuntSettings } from '../../../src/s
 import { HUNT_STRATEGIES, takesWalks } from '../../../src/search/strategies/strategy.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
-import { longBecause } from '../../support/long-test.ts';
-import { inFullRun } from '../../support/sample.ts';
 
 const FIXED: HuntSettings = { preset: 'fixed', mutations: [], without: [], strategy: 'walks', properties: [], ensemble: null };
 
@@ -39,17 +37,15 @@ test.for([
   expect(find).toMatchObject({ property, mutations: [bug], repro: expect.any(String) });
 });
 
-inFullRun(() => {
-  test("the default hunt minimizes a walk's find, and saves a scenario that replays", async () => {
-    const out = newFolder();
-    const { strategy, found } = await huntJson('--bug leader-keeps-unlogged-write --seed 33 --out', out);
-    expect(strategy).toBe('thorough');
-    expect(found).toMatchObject([{ strategy: 'walks', shrunk: true, brokenRule: 'I-SPEC' }]);
-    expect(found[0].deviations).toBeLessThan(found[0].deviationsBefore);
+test("the default hunt minimizes a walk's find, and saves a scenario that replays", { tags: ['full'] }, async () => {
+  const out = newFolder();
+  const { strategy, found } = await huntJson('--bug leader-keeps-unlogged-write --seed 33 --out', out);
+  expect(strategy).toBe('thorough');
+  expect(found).toMatchObject([{ strategy: 'walks', shrunk: true, brokenRule: 'I-SPEC' }]);
+  expect(found[0].deviations).toBeLessThan(found[0].deviationsBefore);
 
-    const file = readdirSync(out).find((name) => name.endsWith('.yaml'))!;
-    expect((await zablab(['replay', join(out, file), '--quiet'])).out).toContain(`Reproduced ${found[0].property}`);
-  });
+  const file = readdirSync(out).find((name) => name.endsWith('.yaml'))!;
+  expect((await zablab(['replay', join(out, file), '--quiet'])).out).toContain(`Reproduced ${found[0].property}`);
 });
 
 test("a violation in a seed's earlier runs is reported as it was without walks", () => {
@@ -59,7 +55,7 @@ test("a violation in a seed's earlier runs is reported as it was without walks",
   expect(find).toEqual(makeSeedRunner({ ...settings, skipsWalks: true })(33).find);
 });
 
-test('a hunt of 0.10.0 merges and resumes, and only its new seeds count as walked', longBecause('it takes a batch of walks'), async () => {
+test('a hunt of 0.10.0 merges and resumes, and only its new seeds count as walked', async () => {
   const folder = newFolder();
   cpSync('test/kept/hunt-0.10.0', folder, { recursive: true });
   const expected = { strategy: 'thorough', runs: 2, rareStates: { 'walks added': 1 }, failsSteps: false, checksPremises: false };

@@ -5,7 +5,6 @@ import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { readCondition } from '../../../src/simulation/conditions/evaluate-condition.ts';
 import { openRun } from '../../../src/simulation/run-scenario.ts';
 import { repeats } from '../../support/sample.ts';
-import { longBecause } from '../../support/long-test.ts';
 import { ORACLES } from './conditions.ts';
 import { generateShortRun, playUnchecked } from './runs.ts';
 import { Witness } from './witness.ts';
@@ -22,32 +21,28 @@ test('each oracle is listed under its own kind of condition', () => {
   expect(CASES.filter(({ kind, parsed }) => parsed.is !== kind)).toEqual([]);
 });
 
-test(
-  'every kind of condition agrees with its oracle after each event',
-  longBecause('each kind needs runs in which it holds and fails'),
-  async () => {
-    await loadPrograms(generateShortRun(1, true));
-    const disagreements = new Map<string, string>();
+test('every kind of condition agrees with its oracle after each event', async () => {
+  await loadPrograms(generateShortRun(1, true));
+  const disagreements = new Map<string, string>();
 
-    for (let seed = 1; seed <= repeats(5000, 50); seed++) {
-      const hasProgram = seed % PROGRAM_STRIDE === 0;
-      const cases = CASES.filter(({ kind }, i) => (kind === 'reports' ? hasProgram : i % STRIDE === seed % STRIDE));
-      const { ensemble } = openRun(parseScenario(generateShortRun(seed, hasProgram), 'test.yaml'));
-      const witness = new Witness(ensemble);
+  for (let seed = 1; seed <= repeats(5000, 50); seed++) {
+    const hasProgram = seed % PROGRAM_STRIDE === 0;
+    const cases = CASES.filter(({ kind }, i) => (kind === 'reports' ? hasProgram : i % STRIDE === seed % STRIDE));
+    const { ensemble } = openRun(parseScenario(generateShortRun(seed, hasProgram), 'test.yaml'));
+    const witness = new Witness(ensemble);
 
-      playUnchecked(ensemble, () => {
-        witness.observe();
-        for (const { text, oracle, parsed, answers } of cases) {
-          const [actual, expected] = [readCondition(ensemble, parsed, SCOPE), String(oracle(witness) ?? 'unreadable')];
-          answers.add(expected);
-          if (actual === expected || disagreements.has(text)) continue;
-          disagreements.set(text, `"${text}" is ${actual}, not ${expected}, with seed ${seed} at event ${ensemble.world.events}`);
-        }
-      });
-    }
+    playUnchecked(ensemble, () => {
+      witness.observe();
+      for (const { text, oracle, parsed, answers } of cases) {
+        const [actual, expected] = [readCondition(ensemble, parsed, SCOPE), String(oracle(witness) ?? 'unreadable')];
+        answers.add(expected);
+        if (actual === expected || disagreements.has(text)) continue;
+        disagreements.set(text, `"${text}" is ${actual}, not ${expected}, with seed ${seed} at event ${ensemble.world.events}`);
+      }
+    });
+  }
 
-    expect([...disagreements.values()].join('\n')).toBe('');
-    const exercised = CASES.filter(({ answers }) => answers.has('true') && answers.has('false'));
-    expect([...new Set(exercised.map(({ kind }) => kind))]).toEqual(Object.keys(ORACLES));
-  },
-);
+  expect([...disagreements.values()].join('\n')).toBe('');
+  const exercised = CASES.filter(({ answers }) => answers.has('true') && answers.has('false'));
+  expect([...new Set(exercised.map(({ kind }) => kind))]).toEqual(Object.keys(ORACLES));
+});

@@ -7,34 +7,29 @@ import { openRun, runToEnd } from '../../../src/simulation/run-scenario.ts';
 import { zablab } from '../../support/command-line.ts';
 import { repeats } from '../../support/sample.ts';
 import { generateShortRun } from './runs.ts';
-import { longBecause } from '../../support/long-test.ts';
 
-test(
-  "an outage's time without a quorum is the time in which none was possible",
-  longBecause('its oracle looks at the world after every event'),
-  () => {
-    const wrong: string[] = [];
-    let outages = 0;
+test("an outage's time without a quorum is the time in which none was possible", () => {
+  const wrong: string[] = [];
+  let outages = 0;
 
-    for (let seed = 1; seed <= repeats(500, 80); seed++) {
-      const scenario = parseScenario(generateShortRun(seed), 'test.yaml');
-      let last = { at: 0, isPossible: true };
-      let expectedUs = 0;
-      runToEnd(openRun(scenario), (ensemble) => {
-        if (!last.isPossible) expectedUs += ensemble.world.now - last.at;
-        last = { at: ensemble.world.now, isPossible: isQuorumPossible(ensemble) };
-      });
+  for (let seed = 1; seed <= repeats(500, 80); seed++) {
+    const scenario = parseScenario(generateShortRun(seed), 'test.yaml');
+    let last = { at: 0, isPossible: true };
+    let expectedUs = 0;
+    runToEnd(openRun(scenario), (ensemble) => {
+      if (!last.isPossible) expectedUs += ensemble.world.now - last.at;
+      last = { at: ensemble.world.now, isPossible: isQuorumPossible(ensemble) };
+    });
 
-      const { pieces } = runToCompletion(splitTime(scenario, {}, { from: 1, to: last.at, client: null, endEvent: null, request: null }));
-      const actualUs = pieces.reduce((sum, { use, from, to }) => (use === 'no-quorum' ? sum + to - from : sum), 0);
-      if (actualUs !== expectedUs) wrong.push(`seed ${seed}: ${actualUs} us, not ${expectedUs}`);
-      if (expectedUs > 0) outages += 1;
-    }
+    const { pieces } = runToCompletion(splitTime(scenario, {}, { from: 1, to: last.at, client: null, endEvent: null, request: null }));
+    const actualUs = pieces.reduce((sum, { use, from, to }) => (use === 'no-quorum' ? sum + to - from : sum), 0);
+    if (actualUs !== expectedUs) wrong.push(`seed ${seed}: ${actualUs} us, not ${expectedUs}`);
+    if (expectedUs > 0) outages += 1;
+  }
 
-    expect(wrong.join('\n')).toBe('');
-    expect(outages).toBeGreaterThan(20);
-  },
-);
+  expect(wrong.join('\n')).toBe('');
+  expect(outages).toBeGreaterThan(20);
+});
 
 test.for([
   ['{ stop: followers, for: 8s }', /8\.00 s with too few servers/],

@@ -19,7 +19,7 @@ import { frameAt } from '../../../web/worker/frame.ts';
 import { openSession } from '../../../web/worker/perform-action.ts';
 import { moveTo } from '../../../web/worker/seek.ts';
 import { NOTHING, scenarioText } from '../moment.ts';
-import { everyNth, inFullRun } from '../../support/sample.ts';
+import { everyNth } from '../../support/sample.ts';
 import { DEMONSTRATION, drawPicture, FOLDED_LAPTOP, LAPTOP, makeMessage, PHONE, stageAfter, type Picture } from './picture.ts';
 
 const TITLES = ['ACK 1.2', 'PROPOSAL 12.3456', 'COMMITANDACTIVATE 1.3', 'set /services/db/primary-host db2.example.com'];
@@ -151,41 +151,37 @@ function stagesOfSteps(id: string, presses: number): StageViewModel[] {
   });
 }
 
-inFullRun(() => {
-  test.for([...DEMONSTRATIONS.keys()])('each message in %s has its whole label', (id) => {
-    const pictures = stagesOfSteps(id, 24).map((stage) => drawPicture(stage, DEMONSTRATION));
-    const labels = pictures.flatMap((picture) => picture.labels);
-    const shortened = labels.flatMap(({ occupant, wording }) => {
-      if (!('top' in occupant)) return [];
-      const { top } = occupant;
-      const text = `${wording?.title.replace(/, held| \+\d+/g, '')} ${wording?.detail}`;
-      const isWhole = wording !== null && (top.vote !== null || top.sync !== undefined || text.startsWith(messageMeaning(top)));
-      return isWhole ? [] : `${messageMeaning(top)} as ${text}`;
-    });
-    expect([...shortened, ...pictures.flatMap(({ unslotted }) => unslotted)]).toEqual([]);
-    expect(labels).not.toEqual([]);
+test.for([...DEMONSTRATIONS.keys()])('each message in %s has its whole label', { tags: ['full'] }, (id) => {
+  const pictures = stagesOfSteps(id, 24).map((stage) => drawPicture(stage, DEMONSTRATION));
+  const labels = pictures.flatMap((picture) => picture.labels);
+  const shortened = labels.flatMap(({ occupant, wording }) => {
+    if (!('top' in occupant)) return [];
+    const { top } = occupant;
+    const text = `${wording?.title.replace(/, held| \+\d+/g, '')} ${wording?.detail}`;
+    const isWhole = wording !== null && (top.vote !== null || top.sync !== undefined || text.startsWith(messageMeaning(top)));
+    return isWhole ? [] : `${messageMeaning(top)} as ${text}`;
   });
+  expect([...shortened, ...pictures.flatMap(({ unslotted }) => unslotted)]).toEqual([]);
+  expect(labels).not.toEqual([]);
 });
 
-inFullRun(() => {
-  test('on a laptop, nine steps of ten name all their messages', () => {
-    const ids = [
-      'sync/sync-09-another-branch',
-      'sync/sync-03-one-too-many',
-      'services/configuration',
-      'services/barrier',
-      'services/naming',
-      'basics/members-change',
-      'basics/election-of-five',
-      'failures/leader-in-minority',
-    ];
-    const pictures = ids.flatMap((id) => stagesOfSteps(id, 12)).map((stage) => drawPicture(stage, FOLDED_LAPTOP));
-    const busy = pictures.filter(({ messages }) => messages.length > 0);
-    const dotted = busy.filter(
-      ({ labels, unslotted }) => unslotted.length > 0 || labels.some(({ occupant, wording }) => 'top' in occupant && wording === null),
-    );
-    expect(dotted.length).toBeLessThanOrEqual(busy.length / 10);
-  });
+test('on a laptop, nine steps of ten name all their messages', { tags: ['full'] }, () => {
+  const ids = [
+    'sync/sync-09-another-branch',
+    'sync/sync-03-one-too-many',
+    'services/configuration',
+    'services/barrier',
+    'services/naming',
+    'basics/members-change',
+    'basics/election-of-five',
+    'failures/leader-in-minority',
+  ];
+  const pictures = ids.flatMap((id) => stagesOfSteps(id, 12)).map((stage) => drawPicture(stage, FOLDED_LAPTOP));
+  const busy = pictures.filter(({ messages }) => messages.length > 0);
+  const dotted = busy.filter(
+    ({ labels, unslotted }) => unslotted.length > 0 || labels.some(({ occupant, wording }) => 'top' in occupant && wording === null),
+  );
+  expect(dotted.length).toBeLessThanOrEqual(busy.length / 10);
 });
 
 test('each badge of a violation has a place that covers no node, fault, caption, or other badge', () => {

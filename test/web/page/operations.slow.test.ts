@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { repeats } from '../../support/sample.ts';
-import { longBecause } from '../../support/long-test.ts';
 import { linkTo, script } from './commands.ts';
 import { panesOf } from './properties.ts';
 import { openPage, startPage } from './virtual-page.ts';
@@ -121,19 +120,15 @@ test('a link into a long run draws its first frame after one request, and an act
   expect(page.getState().clicks).toMatchObject([{ after: 25_000 }]);
 });
 
-test(
-  'a rerun returns to an event that takes several requests',
-  longBecause('it takes 25,000 events to need several requests'),
-  async () => {
-    const page = await openPage(`${LIVE}&e=25000`);
-    const { scenario, cursor } = page.getState();
-    const summary = page.rerunScenario({ text: `${scenario.text}# A comment\n`, before: scenario.text, keepsPlace: true });
-    await page.settle();
+test('a rerun returns to an event that takes several requests', async () => {
+  const page = await openPage(`${LIVE}&e=25000`);
+  const { scenario, cursor } = page.getState();
+  const summary = page.rerunScenario({ text: `${scenario.text}# A comment\n`, before: scenario.text, keepsPlace: true });
+  await page.settle();
 
-    expect(await summary).not.toContain('diverge');
-    expect(page.getState().cursor).toMatchObject({ event: 25_000, hash: cursor.hash });
-  },
-);
+  expect(await summary).not.toContain('diverge');
+  expect(page.getState().cursor).toMatchObject({ event: 25_000, hash: cursor.hash });
+});
 
 test("a double click on a lesson's button counts once", async () => {
   const page = await openPage('#s=lessons/a-moment-that-never-was', SLOW);

@@ -2,7 +2,6 @@
 
 import { test } from 'vitest';
 import { repeats } from '../../support/sample.ts';
-import { longBecause } from '../../support/long-test.ts';
 import type { SUBJECTS } from './commands.ts';
 import { checkSequences } from './properties.ts';
 
@@ -19,6 +18,4 @@ const SEQUENCES: Readonly<Record<Subject, number>> = {
 };
 const TRIED = (Object.keys(SEQUENCES) as Subject[]).filter((subject) => SEQUENCES[subject] > 0);
 
-test.for(TRIED)('on %s, hurrying and round trips change nothing', longBecause('each sequence opens four pages'), (subject) =>
-  checkSequences(subject, SEQUENCES[subject]),
-);
+test.for(TRIED)('on %s, hurrying and round trips change nothing', (subject) => checkSequences(subject, SEQUENCES[subject]));

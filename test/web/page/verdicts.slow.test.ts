@@ -9,7 +9,6 @@ import { labeledEvent } from '../../../web/store/state.ts';
 import { storyPlace } from '../../../web/store/story.ts';
 import { zablab } from '../../support/command-line.ts';
 import { everyNth } from '../../support/sample.ts';
-import { longBecause } from '../../support/long-test.ts';
 import { fileWith, linkTo, save, script, startPaused } from './commands.ts';
 import { panesOf } from './properties.ts';
 import { openPage, startPage, type VirtualPage } from './virtual-page.ts';
@@ -76,19 +75,15 @@ test.for([
   ['violation-missing', `${script('2')}expect: [violates: I-LOSS]\n`],
   ['violation-ahead', withoutExpectations('bugs/zookeeper-2845')],
   ['violation-ahead', withoutExpectations('bugs/close-without-a-word')],
-] as const)(
-  'at the start of script %#, the bar goes from no verdict to %s, as the command does',
-  longBecause('one script has to outlast several of the worker’s requests'),
-  async ([status, text]) => {
-    const page = startPage(linkTo(text));
-    const seen = new Set<string>();
-    page.subscribe(() => seen.add(statusOf(page)));
-    await page.settle();
+] as const)('at the start of script %#, the bar goes from no verdict to %s, as the command does', async ([status, text]) => {
+  const page = startPage(linkTo(text));
+  const seen = new Set<string>();
+  page.subscribe(() => seen.add(statusOf(page)));
+  await page.settle();
 
-    expect([...seen]).toEqual(['pending', status]);
-    expect((await zablab(['run', '-'], { stdin: text })).code).toBe(status === 'passed' ? 0 : 1);
-  },
-);
+  expect([...seen]).toEqual(['pending', status]);
+  expect((await zablab(['run', '-'], { stdin: text })).code).toBe(status === 'passed' ? 0 : 1);
+});
 
 test("each save and each edit gives the whole script's verdict, and keeps the reader's place", async () => {
   const page = await startPaused('#file');
@@ -126,26 +121,22 @@ test('an endless run speaks only of its past, and its link keeps the steps to a 
   expect(panesOf(await openPage(page.location.hash))).toEqual(panesOf(page));
 });
 
-test(
-  'a lecture keeps its answer at its question, and Present shows no step before the violation',
-  longBecause('it opens four pages'),
-  async () => {
-    for (const address of [`${BUG}&e=0`, '#s=failures/leader-crash', linkTo(withoutExpectations('bugs/zookeeper-4643'), 850)]) {
-      const atQuestion = await openPage(address);
-      expect([statusOf(atQuestion), atQuestion.getState().explanation]).toEqual(['partial', null]);
-    }
+test('a lecture keeps its answer at its question, and Present shows no step before the violation', async () => {
+  for (const address of [`${BUG}&e=0`, '#s=failures/leader-crash', linkTo(withoutExpectations('bugs/zookeeper-4643'), 850)]) {
+    const atQuestion = await openPage(address);
+    expect([statusOf(atQuestion), atQuestion.getState().explanation]).toEqual(['partial', null]);
+  }
 
-    const page = await openPage(BUG);
-    const { title } = page.getState().explanation!.steps[0]!;
-    const shown = () => [
-      labeledStepsAt(page.getState().explanation!.steps, labeledEvent(page.getState())).length,
-      currentCaption(page.getState()).startsWith(title),
-    ];
-    expect(shown()).toEqual([1, true]);
-    page.togglePresentation();
-    expect(shown()).toEqual([0, false]);
-  },
-);
+  const page = await openPage(BUG);
+  const { title } = page.getState().explanation!.steps[0]!;
+  const shown = () => [
+    labeledStepsAt(page.getState().explanation!.steps, labeledEvent(page.getState())).length,
+    currentCaption(page.getState()).startsWith(title),
+  ];
+  expect(shown()).toEqual([1, true]);
+  page.togglePresentation();
+  expect(shown()).toEqual([0, false]);
+});
 
 test("a lesson isn't looked into", async () => {
   const page = await openPage(linkTo(`${readBuiltInScenario('bugs/zookeeper-2845')}beats: [say: Watch.]\n`, null));

@@ -11,9 +11,8 @@ import type { Mode } from '../../../src/kernel/world.ts';
 import type { ServerDecisions } from '../../../src/zookeeper/server/decisions.ts';
 import { CLIENT_PORT } from '../../../src/zookeeper/server/protocol.ts';
 import { checkHistory, recordHistory, type History } from '../../support/client-history.ts';
-import { longBecause } from '../../support/long-test.ts';
 import { parseOperation } from '../../support/parse-operation.ts';
-import { inFullRun, repeats, sampleOf } from '../../support/sample.ts';
+import { IS_FULL_RUN, repeats, sampleOf } from '../../support/sample.ts';
 import { startAll } from '../../support/start-all.ts';
 
 const CLIENTS = 4;
@@ -114,7 +113,6 @@ const seeds = [1, 2, 3, 4, 5, 6];
 
 test.for(['fine', 'coarse'] as const)(
   'nothing goes back, replies and writes keep their order, events come before the news and none is lost: %s [CLI-08, CLI-10, WATCH-28, WATCH-29, WATCH-33, WATCH-36, WATCH-39]',
-  longBecause('each run has 300 rounds of requests and faults'),
   (mode) => {
     const runs = sampleOf(seeds, 2).map((seed) => play({ seed, mode, kills: seed % 2 === 0 }));
     expect(runs.flatMap(({ bad }) => bad)).toEqual([]);
@@ -127,10 +125,10 @@ test.for(['fine', 'coarse'] as const)(
       runs.flatMap(({ history }) => history.entries.map(({ note }) => (note.type === 'client-returned' ? note.error : ''))),
     );
     for (const error of ['OK', 'CONNECTIONLOSS', 'NONODE', 'NODEEXISTS', 'NOTEMPTY']) expect(errors).toContain(error);
-    inFullRun(() => {
+    if (IS_FULL_RUN) {
       expect(total('client-expired')).toBeGreaterThan(0);
       expect(errors).toContain('SESSIONEXPIRED');
-    });
+    }
   },
 );
 

@@ -7,7 +7,6 @@ import { serverView } from '../../../src/ensemble/views.ts';
 import { drawSwarmConfig, makeSwarmPlan } from '../../../src/search/strategies/swarm.ts';
 import { runHuntPlan } from '../../../src/search/hunt/hunt-run.ts';
 import { act, call, makeServing, nodeOf, notesOf, roles, runMs, type Serving } from '../../support/serving-ensemble.ts';
-import { longBecause } from '../../support/long-test.ts';
 
 const answers = (it: Serving) => notesOf(it, 'replied').filter(({ operation }) => (operation as { op: string }).op !== 'ping');
 const powerOf = (it: Serving) => serverView(it.ensemble, 0).power;
@@ -86,19 +85,15 @@ test('a failing disk ends the process, and a stop is orderly [LOGT-08]', () => {
   expect(notesOf(it, 'left-role').at(-1)).toMatchObject({ why: 'stopped' });
 });
 
-test(
-  'a standalone server violates no invariant under random faults across 120 seeds',
-  longBecause('it checks a swarm of random runs'),
-  () => {
-    const violations: string[] = [];
-    let held = 0;
-    for (let seed = 1; seed <= 120; seed++) {
-      const config = { ...drawSwarmConfig(`alone ${seed}`), voters: 1, observers: 0 };
-      const result = runHuntPlan(makeSwarmPlan(config), BUG_FREE_DECISIONS);
-      for (const { id, violation } of result.violations) violations.push(`seed ${seed}: ${id} ${JSON.stringify(violation)}`);
-      held += result.properties.filter(({ status }) => status === 'held').length;
-    }
-    expect(violations).toEqual([]);
-    expect(held).toBeGreaterThan(120 * 8);
-  },
-);
+test('a standalone server violates no invariant under random faults across 120 seeds', () => {
+  const violations: string[] = [];
+  let held = 0;
+  for (let seed = 1; seed <= 120; seed++) {
+    const config = { ...drawSwarmConfig(`alone ${seed}`), voters: 1, observers: 0 };
+    const result = runHuntPlan(makeSwarmPlan(config), BUG_FREE_DECISIONS);
+    for (const { id, violation } of result.violations) violations.push(`seed ${seed}: ${id} ${JSON.stringify(violation)}`);
+    held += result.properties.filter(({ status }) => status === 'held').length;
+  }
+  expect(violations).toEqual([]);
+  expect(held).toBeGreaterThan(120 * 8);
+});

@@ -3,7 +3,6 @@
 import { expect, test } from 'vitest';
 import type { DecisionTable } from '../../../src/mutations/mutation.ts';
 import type { ZabDecisions } from '../../../src/zookeeper/zab/decisions.ts';
-import { longBecause } from '../../support/long-test.ts';
 import { listRestarts, risksLoss, serversOf, tryRestart, type MemberChange } from '../../support/reconfig-crashes.ts';
 import { IS_FULL_RUN, repeats } from '../../support/sample.ts';
 
@@ -21,24 +20,20 @@ const CHANGES = {
 const RESTART_ONE_IN = repeats(1, 19);
 const TIMEOUT_MS = 1_800_000;
 
-test.for(Object.entries(CHANGES))(
-  'fixed loses nothing and recovers from any crashes while %s',
-  { timeout: TIMEOUT_MS, ...longBecause('it crashes servers at every step of the change') },
-  ([, change]) => {
-    // The number of crashes at each step is a power of two, so an odd stride reaches every subset.
-    const crashOneIn = repeats(1, 2 ** (serversOf(change).length + 1) - 1);
-    let crashes = 0;
-    const isTried = (): boolean => crashes++ % crashOneIn === 0;
+test.for(Object.entries(CHANGES))('fixed loses nothing and recovers from any crashes while %s', { timeout: TIMEOUT_MS }, ([, change]) => {
+  // The number of crashes at each step is a power of two, so an odd stride reaches every subset.
+  const crashOneIn = repeats(1, 2 ** (serversOf(change).length + 1) - 1);
+  let crashes = 0;
+  const isTried = (): boolean => crashes++ % crashOneIn === 0;
 
-    const failures: string[] = [];
-    let count = 0;
-    for (const restart of listRestarts(change, (table) => table, isTried)) {
-      if (count++ % RESTART_ONE_IN === 0) failures.push(...tryRestart(restart).map((failure) => `${restart.name}: ${failure}`));
-    }
-    expect(count).toBeGreaterThan(10);
-    expect(failures.slice(0, 10)).toEqual([]);
-  },
-);
+  const failures: string[] = [];
+  let count = 0;
+  for (const restart of listRestarts(change, (table) => table, isTried)) {
+    if (count++ % RESTART_ONE_IN === 0) failures.push(...tryRestart(restart).map((failure) => `${restart.name}: ${failure}`));
+  }
+  expect(count).toBeGreaterThan(10);
+  expect(failures.slice(0, 10)).toEqual([]);
+});
 
 // CI crashes only the servers in the last column.
 test.for<[keyof ZabDecisions, keyof typeof CHANGES, string, number[]]>([

@@ -38,7 +38,6 @@ import {
   type Database,
 } from '../../../support/server-context.ts';
 import { makeRandomWrite, type RandomWrite } from '../random-writes.ts';
-import { longBecause } from '../../../support/long-test.ts';
 
 /** A snapshot: the zxid in its file name, and its records. */
 interface Snapshot {
@@ -154,7 +153,6 @@ describe('a fuzzy snapshot taken during any writes recovers to the same database
   const more = ['a', 'b', '__proto__', '1', '01'];
   test.for([{ names: few }, { names: more }])(
     'with names $names [DISK-13] [DISK-14] [DISK-15] [DISK-23] [DISK-24] [DIG-05] [DIG-06]',
-    longBecause('writes rarely overlap a snapshot in a harmful way'),
     ({ names }) => {
       expect(findBrokenRun(names, {}, 1000)).toBeNull();
     },
