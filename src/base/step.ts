@@ -171,8 +171,8 @@ export interface Context {
 }
 
 /** Whether a thread's input is a packet that it read from a connection. */
-export function isReceivedPacket(input: Item): input is Extract<HostInput, { type: 'packet' }> {
-  return input.type === 'packet' && 'link' in input;
+export function isReceivedPacket(input: Item | null): input is Extract<HostInput, { type: 'packet' }> {
+  return input?.type === 'packet' && 'link' in input;
 }
 
 export function isFailure(input: Item): input is Extract<HostInput, { type: 'failed' }> {

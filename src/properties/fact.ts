@@ -2,7 +2,7 @@
  * The input of the invariants. A note is a record that a server, a client, or the ensemble emits about something it did. Invariants get one
  * note at a time, with the event that emitted it, plus a read-only view of state that no note reports.
  */
-import type { HostInput, Item } from '../base/step.ts';
+import { isReceivedPacket, type Item } from '../base/step.ts';
 import type { Zxid } from '../base/zxid.ts';
 import type { EventNote } from '../actions/note.ts';
 import type { EnsembleSpec } from '../ensemble/spec.ts';
@@ -109,9 +109,5 @@ export function isSameTxn(a: Txn, b: Txn): boolean {
 
 /** Returns the packet that a thread's step has read, or null. */
 export function packetIn(input: Item | null): Item | null {
-  return isPacketInput(input) ? input.packet : null;
-}
-
-function isPacketInput(input: Item | null): input is Extract<HostInput, { readonly type: 'packet' }> {
-  return input?.type === 'packet';
+  return isReceivedPacket(input) ? input.packet : null;
 }

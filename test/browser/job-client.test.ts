@@ -5,11 +5,11 @@ import { startJobClient } from '../../web/worker/jobs/job-client.ts';
 
 /** Number of workers that crash before one completes its job. */
 let doomed = 0;
-let hired = 0;
+let started = 0;
 const ended: number[] = [];
 
 class FakeWorker extends EventTarget {
-  readonly place = ++hired;
+  readonly place = ++started;
 
   postMessage({ requested }: { readonly requested: unknown }): void {
     const dies = this.place <= doomed;
@@ -28,7 +28,7 @@ const before = { Worker: globalThis.Worker, window: globalThis.window };
 
 beforeEach(() => {
   doomed = 0;
-  hired = 0;
+  started = 0;
   ended.length = 0;
   Object.assign(globalThis, { Worker: FakeWorker, window: globalThis });
 });
@@ -40,7 +40,7 @@ test('a worker that dies is replaced, and its job is done again', async () => {
   expect(await helper.run('explain', { text: 'name: x' })).toEqual({ text: 'name: x' });
   expect(ended).toEqual([1, 2]);
   await helper.run('explain', { text: 'name: y' });
-  expect(hired).toBe(3);
+  expect(started).toBe(3);
   helper.end();
   expect(ended).toEqual([1, 2, 3]);
 });
@@ -48,5 +48,5 @@ test('a worker that dies is replaced, and its job is done again', async () => {
 test('a job that kills every worker is abandoned with the reason', async () => {
   doomed = Infinity;
   await expect(startJobClient().run('explain', { text: 'name: x' })).rejects.toThrow('out of memory');
-  expect(hired).toBe(3);
+  expect(started).toBe(3);
 });

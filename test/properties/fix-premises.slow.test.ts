@@ -8,7 +8,7 @@ import { openRun, runToEnd, type RunOptions } from '../../src/simulation/run-sce
 
 const read = (file: string): string => readFileSync(file, 'utf8');
 
-function findBreach(text: string, options: RunOptions = {}): string | undefined {
+function findBrokenPremise(text: string, options: RunOptions = {}): string | undefined {
   const { properties } = runToEnd(openRun(parseScenario(text, 'run'), { check: ['I-PREM'], ...options }));
   return properties.find(({ id }) => id === 'I-PREM')!.violation?.kind;
 }
@@ -25,7 +25,7 @@ test.for([
   ['uninformed-voter', 'uninformed-quorum'],
   ['trunc-during-activation', 'cut-committed'],
 ])('as 0.12.0 ran %s, a premise is false: %s', ([name, kind]) => {
-  expect(findBreach(`${read(`test/zookeeper/zab/broken-premises/${name}.yaml`)}traceVersion: 0.12.0`)).toBe(kind);
+  expect(findBrokenPremise(`${read(`test/zookeeper/zab/broken-premises/${name}.yaml`)}traceVersion: 0.12.0`)).toBe(kind);
 });
 
 const UNSAVED = read('scenarios/bugs/unsaved-config.yaml').replace('  - partition:', '  - alice: create /a\n  - partition:');
@@ -40,11 +40,13 @@ test.for([
   ['unsaved-config', 'votesWithUnsavedConfig', UNSAVED],
   ['cut-acked', 'cutsWhatWasAcked', read('scenarios/bugs/truncation-of-acked.yaml')],
 ])('%s is reported only while the fix for %s is on', ([kind, rule, text]) => {
-  expect(findBreach(text!, { wrapDecisions: claimFix(rule!) })).toBe(kind);
-  expect(findBreach(text!)).toBeUndefined();
+  expect(findBrokenPremise(text!, { wrapDecisions: claimFix(rule!) })).toBe(kind);
+  expect(findBrokenPremise(text!)).toBeUndefined();
 });
 
 test('a disk that loses fsynced data excuses a false premise', () => {
   const text = read('test/zookeeper/zab/broken-premises/write-during-activation.yaml');
-  expect(findBreach(`${text.replace('  - add: s4', '  - disk: { server: s1, lying: true }\n$&')}traceVersion: 0.12.0`)).toBeUndefined();
+  expect(
+    findBrokenPremise(`${text.replace('  - add: s4', '  - disk: { server: s1, lying: true }\n$&')}traceVersion: 0.12.0`),
+  ).toBeUndefined();
 });

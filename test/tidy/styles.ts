@@ -9,16 +9,16 @@ const NAME = /[.#][a-z][\w-]*|\[data-[\w-]+/gi;
  * Returns selectors that could match outside their own part, because they contain no name that is unique to their stylesheet. `always` lists the
  * stylesheets of the whole page.
  */
-export function strayStyles(detailsList: Readonly<Record<string, string>>, always: readonly string[]): Finding[] {
-  const selectors = Object.entries(detailsList).map(([path, text]) => [path, selectorsOf(text)] as const);
-  const allDetailsOf = new Map<string, Set<string>>();
+export function strayStyles(stylesheets: Readonly<Record<string, string>>, always: readonly string[]): Finding[] {
+  const selectors = Object.entries(stylesheets).map(([path, text]) => [path, selectorsOf(text)] as const);
+  const stylesheetsByName = new Map<string, Set<string>>();
   for (const [path, found] of selectors)
-    for (const name of found.flatMap(namesOf)) allDetailsOf.set(name, (allDetailsOf.get(name) ?? new Set()).add(path));
+    for (const name of found.flatMap(namesOf)) stylesheetsByName.set(name, (stylesheetsByName.get(name) ?? new Set()).add(path));
   return selectors
     .filter(([path]) => !always.includes(path))
     .flatMap(([path, found]) =>
       found
-        .filter((selector) => !namesOf(withoutNot(selector)).some((name) => allDetailsOf.get(name)?.size === 1))
+        .filter((selector) => !namesOf(withoutNot(selector)).some((name) => stylesheetsByName.get(name)?.size === 1))
         .map((selector) => `${path} styles "${selector}", which is not its part alone`),
     );
 }

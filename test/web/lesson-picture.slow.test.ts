@@ -9,7 +9,6 @@ import { describeFaults, describeReply } from '../../web/text/replies.ts';
 import { frameAt, runInfo } from '../../web/worker/frame.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
-import { COURSE_LESSONS } from '../support/course.ts';
 import { playStep } from './lesson-player.ts';
 import { NOTHING } from './moment.ts';
 import { appText, pictureOf, play } from './play-application.ts';
@@ -30,8 +29,8 @@ function look(session: Session, begun: readonly number[], isAnswered: boolean) {
   };
 }
 
-function playLesson(number: number) {
-  const session = openSession({ text: readFileSync(`scenarios/${COURSE_LESSONS[number - 1]}.yaml`, 'utf8'), file: 'lesson.yaml' });
+function playLesson(name: string) {
+  const session = openSession({ text: readFileSync(`scenarios/lessons/${name}.yaml`, 'utf8'), file: 'lesson.yaml' });
   const begun: number[] = [];
   return activeBranch(session).run.scenario.document.beats!.map((beat) => {
     const starts: ReturnType<typeof look>[] = [];
@@ -40,9 +39,24 @@ function playLesson(number: number) {
   });
 }
 
-const LESSONS = new Map([8, 10, 11, 12, 13, 14, 15, 16].map((number) => [number, playLesson(number)]));
+const SESSIONS = '10-bobs-chair';
+const LOCK = '11-the-table-by-the-window';
+const OWN_RECIPE = 'your-own-recipe';
+const MORE_RECIPES = 'three-more-recipes';
+const NAMES = [
+  'who-brings-the-soup',
+  '09-a-flag-that-flies-once',
+  SESSIONS,
+  'counting-guests',
+  'half-a-menu',
+  LOCK,
+  OWN_RECIPE,
+  MORE_RECIPES,
+];
+
+const LESSONS = new Map(NAMES.map((name) => [name, playLesson(name)]));
 const STEPS = [...LESSONS.values()].flat();
-const step = (lesson: number, number: number) => LESSONS.get(lesson)![number - 1]!;
+const step = (lesson: string, number: number) => LESSONS.get(lesson)![number - 1]!;
 
 test('no step begins with the marks of an earlier step or of its setup', () => {
   const marks = STEPS.flatMap(({ before: { rows, ties } }) => [
@@ -50,32 +64,32 @@ test('no step begins with the marks of an earlier step or of its setup', () => {
     ...ties.filter(({ kind }) => ['step', 'wrote', 'refused'].includes(kind)),
   ]);
   expect(marks).toEqual([]);
-  expect(step(14, 3).after.rows.filter(({ kind }) => kind === 'deleted')).toHaveLength(1);
-  expect(step(16, 3).after.lines).not.toContain('/book');
+  expect(step(LOCK, 3).after.rows.filter(({ kind }) => kind === 'deleted')).toHaveLength(1);
+  expect(step(MORE_RECIPES, 3).after.lines).not.toContain('/book');
 });
 
 test('a holder without its znode is marked, also under a new session, until it gets in line again', () => {
-  const bobs = [2, 3, 5, 8].map((number) => step(14, number).after.cards[1]!);
+  const bobs = [2, 3, 5, 8].map((number) => step(LOCK, number).after.cards[1]!);
   expect(bobs.map(({ role }) => role?.name)).toEqual(['holder', 'holder', 'holder', undefined]);
   expect(bobs.map(({ hasLostZnode }) => hasLostZnode)).toEqual([false, true, true, false]);
 });
 
 test('a watch on a missing znode has a row and a line, and its reply is no failure', () => {
-  const { rows, lines, replies } = step(15, 6).after;
+  const { rows, lines, replies } = step(OWN_RECIPE, 6).after;
   expect(rows.map(describeRow)).toContain('/host/n-0000000000, doesn’t exist');
   expect(lines).toContain('carol watches /host/');
   expect(replies.at(-1)).toMatchObject({ kind: 'watching', answer: 'NONODE, and the watch is set' });
-  expect(step(16, 3).after.lines).toContain('bob watches /dinner/ready');
+  expect(step(MORE_RECIPES, 3).after.lines).toContain('bob watches /dinner/ready');
 });
 
 test('what would answer a question is held back', () => {
-  expect([step(11, 5).after.ties, step(11, 6).before.ties]).toEqual([[], []]);
-  expect(step(14, 1).after.lines).not.toContain('watches');
-  expect(step(15, 9).before).toMatchObject({ rows: [], ties: [], replies: [] });
-  expect(step(15, 9).after.lines).toContain('bob owns');
-  expect(step(14, 2).before.lines).not.toContain('watches');
-  expect(step(14, 2).after.lines).toContain('carol watches');
-  expect(step(15, 10).before).toMatchObject({ rows: [], ties: [] });
+  expect([step(SESSIONS, 5).after.ties, step(SESSIONS, 6).before.ties]).toEqual([[], []]);
+  expect(step(LOCK, 1).after.lines).not.toContain('watches');
+  expect(step(OWN_RECIPE, 9).before).toMatchObject({ rows: [], ties: [], replies: [] });
+  expect(step(OWN_RECIPE, 9).after.lines).toContain('bob owns');
+  expect(step(LOCK, 2).before.lines).not.toContain('watches');
+  expect(step(LOCK, 2).after.lines).toContain('carol watches');
+  expect(step(OWN_RECIPE, 10).before).toMatchObject({ rows: [], ties: [] });
 });
 
 test('no question opens with an old copy of the reply that answers it', () => {
@@ -88,16 +102,16 @@ test('no question opens with an old copy of the reply that answers it', () => {
 });
 
 test('an old watch on a sequential znode is left out, even if it has no row of its own', () => {
-  expect(step(16, 5).before.lines).toBe('');
+  expect(step(MORE_RECIPES, 5).before.lines).toBe('');
 });
 
 test('servers with the same fault share a label', () => {
-  const { faults } = step(15, 7).after;
+  const { faults } = step(OWN_RECIPE, 7).after;
   expect(describeFaults(faults.flat(), faults.at(-1)!)).toContain('Disk: s1, s2, s3, 500× slower (now over)');
 });
 
 test('only a silent session counts down, and not during a question', () => {
-  const scenes = [step(11, 1).after, step(11, 3).after, step(11, 4).before];
+  const scenes = [step(SESSIONS, 1).after, step(SESSIONS, 3).after, step(SESSIONS, 4).before];
   expect(scenes.map(({ ties }) => ties.some((tie) => tie.kind === 'owns' && tie.countdown !== null))).toEqual([false, true, false]);
 });
 

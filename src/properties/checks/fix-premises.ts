@@ -35,7 +35,7 @@ const FIXES = {
   'cut-acked': 'cutsWhatWasAcked',
 } as const satisfies Record<string, keyof ZabDecisions>;
 
-interface Breach {
+interface BrokenPremise {
   readonly kind: keyof typeof FIXES;
   /** A transaction, or a configuration's version. */
   readonly zxid: Zxid;
@@ -43,7 +43,7 @@ interface Breach {
 
 interface Finding {
   readonly property: 'I-PREM';
-  readonly kind: Breach['kind'];
+  readonly kind: BrokenPremise['kind'];
   readonly operands: { readonly sid: number; readonly zxid: Zxid };
 }
 
@@ -92,15 +92,15 @@ function checkNote({ ghost, counts }: CheckState, note: EventNote, { node }: Not
   if (memory.isExcused || reader === null || server === undefined) return null;
   if (note.type === 'established') counts['I-PREM'] += 1;
 
-  const breach = findBreach({ ghost, reader, ctx: reader.contextOf(node) }, note, memory);
-  if (breach === null) return null;
+  const broken = findBrokenPremise({ ghost, reader, ctx: reader.contextOf(node) }, note, memory);
+  if (broken === null) return null;
 
   // Reading a decision counts as consulting it, so that's left until it matters.
-  const hasFix = ghost.servers.every((each) => each === undefined || !reader.contextOf(each.node).decide.zab[FIXES[breach.kind]]);
-  return hasFix ? { property: 'I-PREM', kind: breach.kind, operands: { sid: server.sid, zxid: breach.zxid } } : null;
+  const hasFix = ghost.servers.every((each) => each === undefined || !reader.contextOf(each.node).decide.zab[FIXES[broken.kind]]);
+  return hasFix ? { property: 'I-PREM', kind: broken.kind, operands: { sid: server.sid, zxid: broken.zxid } } : null;
 }
 
-function findBreach(subject: Subject, note: EventNote, memory: Memory): Breach | null {
+function findBrokenPremise(subject: Subject, note: EventNote, memory: Memory): BrokenPremise | null {
   const { ghost, reader, ctx } = subject;
   switch (note.type) {
     case 'config-activated':
@@ -128,7 +128,7 @@ function listSids({ servers }: GhostState, isWanted: (node: number) => boolean):
 }
 
 /** Until a quorum of the new voters has saved their configuration, servers that lack it can elect a leader. Only the old voters bind that one. */
-function checkOldQuorum({ ghost, reader, ctx }: Subject, acks: readonly number[], memory: Memory): Breach | null {
+function checkOldQuorum({ ghost, reader, ctx }: Subject, acks: readonly number[], memory: Memory): BrokenPremise | null {
   const { version, verifier } = ghost.config;
   if (memory.oldVoters === null || currentConfig(ctx).version !== version) return null;
 
@@ -138,7 +138,7 @@ function checkOldQuorum({ ghost, reader, ctx }: Subject, acks: readonly number[]
 }
 
 /** A new pending configuration follows the one in force, and doesn't replace a later one that a restart would replay from the log. */
-function checkPendingConfig(ctx: ZabContext, version: Zxid): Breach | null {
+function checkPendingConfig(ctx: ZabContext, version: Zxid): BrokenPremise | null {
   const inForce = currentConfig(ctx).version;
   if ((nextConfig(ctx)?.follows ?? 0) > inForce) return { kind: 'skipped-config', zxid: version };
 
@@ -149,7 +149,7 @@ function checkPendingConfig(ctx: ZabContext, version: Zxid): Breach | null {
 }
 
 /** A server that logs a reconfiguration, or a later write, must still know that configuration after a restart. */
-function checkSavedConfig(ctx: ZabContext, logged: Zxid): Breach | null {
+function checkSavedConfig(ctx: ZabContext, logged: Zxid): BrokenPremise | null {
   if (!ctx.config.reconfigEnabled) return null;
 
   const { version } = lastSeenConfig(ctx);
@@ -158,7 +158,7 @@ function checkSavedConfig(ctx: ZabContext, logged: Zxid): Breach | null {
 }
 
 /** If a new leader's log on disk reaches its committedLog, a learner may be sent any part of it, so all of it must be the committed history. */
-function checkLogOnDisk({ ghost: { committed }, ctx }: Subject): Breach | null {
+function checkLogOnDisk({ ghost: { committed }, ctx }: Subject): BrokenPremise | null {
   const oldest = oldestInMemory(ctx);
   const offered = (readLogForSync(ctx, 0, true)?.txns ?? []).filter(({ zxid }) => zxid <= oldest);
   if (offered.at(-1)?.zxid !== oldest) return null;
@@ -169,7 +169,7 @@ function checkLogOnDisk({ ghost: { committed }, ctx }: Subject): Breach | null {
 }
 
 /** The leader that asked for a truncation must not count this server's acks of what it has removed. */
-function checkCountedAcks({ ghost, reader, ctx }: Subject, keptThrough: Zxid): Breach | null {
+function checkCountedAcks({ ghost, reader, ctx }: Subject, keptThrough: Zxid): BrokenPremise | null {
   const { leader: sid, newEpoch } = peek(ctx.parts, ctx.refs.learner);
   const leader = ghost.servers.find((server) => server?.sid === sid && server.up && server.ledEpoch === newEpoch);
   if (leader?.state !== 'LEADING') return null;
@@ -179,7 +179,7 @@ function checkCountedAcks({ ghost, reader, ctx }: Subject, keptThrough: Zxid): B
   return counted === undefined ? null : { kind: 'cut-acked', zxid: counted.txn.zxid };
 }
 
-function checkLastCommit({ ghost, reader, ctx }: Subject, { oldVoters }: Memory): Breach | null {
+function checkLastCommit({ ghost, reader, ctx }: Subject, { oldVoters }: Memory): BrokenPremise | null {
   const { committed, config } = ghost;
   if (committed.length === 0 || !ctx.config.forceSync) return null;
 

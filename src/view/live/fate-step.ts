@@ -32,7 +32,10 @@ const CHECKED_MAX = 8;
 /** Requests are nested this deep in a thread's effects at most. */
 const DEPTH_MAX = 6;
 
-/** Returns the fate of the first unsettled write that has one by now. */
+/**
+ * Returns a step that tells what became of a write whose client never got a reply, such as that it was committed or dropped. It picks the
+ * oldest write whose outcome is decided, and returns null if there's none.
+ */
 export function fateStep(eventLog: EventLog, ensemble: Ensemble): NextStep | null {
   const { unsettled, followed } = eventLog.live;
   let left = CHECKED_MAX;

@@ -1,10 +1,11 @@
 /**
- * The one record of each request's life, from its call to its transaction and its reply, or to where it was lost. The run must be traced.
- * Real clients make no calls, so their requests aren't here. The invariants keep their own record, so that they stay an independent check.
+ * The explanations' record of each request's life, from its call to its transaction and its reply, or to where it was lost. The run must be
+ * traced. Real clients make no calls, so their requests aren't here. Story has its own record in `src/view/live/followed.ts`, and the
+ * invariants keep theirs, so that they stay an independent check.
  */
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
-import type { HostInput, Item } from '../../base/step.ts';
+import { isReceivedPacket, type Item } from '../../base/step.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { serverAt } from '../../ensemble/views.ts';
@@ -146,8 +147,8 @@ function recordInput(requests: RequestRecord, ensemble: Ensemble): void {
 
 /** Servers pass a request on by itself, or as the `request` of another item. */
 function findRequestIn({ bySession, byLink }: RequestRecord, input: Item): RequestLife | undefined {
-  const item = isPacketInput(input) ? input.packet : input;
-  if (isPacketInput(input) && isClientPacket(item)) return item.type === 'OP' ? byLink.get(`${input.link} ${item.xid}`) : undefined;
+  const item = isReceivedPacket(input) ? input.packet : input;
+  if (isReceivedPacket(input) && isClientPacket(item)) return item.type === 'OP' ? byLink.get(`${input.link} ${item.xid}`) : undefined;
 
   const carried = 'request' in item ? item.request : item;
   return isServerRequest(carried) ? bySession.get(`${carried.session} ${carried.cxid}`) : undefined;
@@ -182,10 +183,6 @@ function recordDrop({ dropped }: RequestRecord, request: RequestLife, record: Ev
 
 function isServerRequest(value: unknown): value is OpaqueRequest {
   return typeof value === 'object' && value !== null && 'type' in value && value.type === 'request' && 'cxid' in value;
-}
-
-function isPacketInput(input: Item): input is Extract<HostInput, { readonly type: 'packet' }> {
-  return input.type === 'packet';
 }
 
 function stageOf({ id, at, node }: EventRecord): Stage {

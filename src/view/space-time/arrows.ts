@@ -2,7 +2,7 @@
  * Defines the arrows of a space-time diagram. An arrow is a packet, drawn from the event that sent it to the event that read it. The page and the
  * reports share this definition.
  */
-import type { Item } from '../../base/step.ts';
+import { isReceivedPacket, type Item } from '../../base/step.ts';
 import type { EventRecord } from '../../kernel/world.ts';
 import { messageCategory, messageIcon, type MessageCategory, type MessageIcon } from '../stage/messages.ts';
 import { describeItemOperation } from '../stage/network.ts';
@@ -21,11 +21,7 @@ export function arrowKindOf(packet: Item): ArrowKind {
 
 /** Returns the packet that an event read; null for none. The event's cause is the event that sent the packet. */
 export function packetReadByEvent({ input }: Pick<EventRecord, 'input'>): Item | null {
-  return input !== null && isPacketInput(input) ? input.packet : null;
-}
-
-function isPacketInput(input: Item): input is Item & { readonly packet: Item } {
-  return input.type === 'packet' && 'packet' in input && typeof input.packet === 'object' && input.packet !== null;
+  return isReceivedPacket(input) ? input.packet : null;
 }
 
 /** Whether the arrow is a ping. Pings are most of the traffic and explain little, so diagrams hide them by default. */

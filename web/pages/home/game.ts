@@ -1,8 +1,8 @@
 /** State of the home page's game. Each action goes to the worker, and its consequences are animated step by step. */
-import { useSyncExternalStore } from 'react';
 import { applyOptimistically, type HomeAction } from '../../../src/view/home/actions.ts';
 import { buildAnimationSteps, firstVerdictStep, type HomeAnimationStep } from '../../../src/view/home/animation.ts';
 import type { DataLossAttempt } from '../../../src/view/home/verdict.ts';
+import { createStore } from '../../browser/create-store.ts';
 import { startWorkerClient, type WorkerClient } from '../../run/worker-client.ts';
 import { prefersReducedMotion } from '../../run/clock.ts';
 import { saveSetting } from '../../store/saved-settings.ts';
@@ -50,42 +50,32 @@ const FRAME_MS = { look: 1500, letter: 50 } as const;
 
 const [UNCOMMITTED_STATE, COMMITTED_STATE] = OPENING_STATES;
 
-let play: HomeGame = {
+const game = createStore<HomeGame>({
   ...initialState('before'),
   note: DEFAULT_NOTE,
   friend: [],
   isBroken: false,
-};
+});
 let timer = 0;
 /** Counts the visitor's actions and resets, so that the reply to an outdated request can be dropped. */
 let generation = 0;
 /** The visitor's actions that the worker hasn't replied to yet. */
 let pendingActions: readonly HomeAction[] = [];
 let engine: WorkerClient | null = null;
-const listeners = new Set<() => void>();
 
-export function useGame(): HomeGame {
-  return useSyncExternalStore(
-    (listener) => {
-      listeners.add(listener);
-      return () => listeners.delete(listener);
-    },
-    () => play,
-  );
-}
+export const useGame = game.use;
 
 function updateGame(next: Partial<HomeGame>): void {
   clearTimeout(timer);
-  play = { ...play, ...next };
-  for (const listener of listeners) listener();
-  if (pendingActions.length === 0) saveGame(play);
+  game.set(next);
+  if (pendingActions.length === 0) saveGame(game.get());
   const then = nextAutomaticUpdate();
   if (then !== null) timer = window.setTimeout(then.does, then.ms);
 }
 
 /** Next automatic change and its delay in milliseconds; null for none. */
 function nextAutomaticUpdate(): { readonly does: () => void; readonly ms: number } | null {
-  const { phase, steps, at, frame, isRunning } = play;
+  const { phase, steps, at, frame, isRunning } = game.get();
   if (phase === 'way') return { does: () => updateGame(initialState('armed')), ms: REPLICATION_MS };
   if (phase === 'bug')
     return !isRunning || frame === FILMSTRIP_FRAMES.length - 1
@@ -157,7 +147,7 @@ async function fetchOutcome(requested: HomeRequest): Promise<HomeResult | null> 
 }
 
 function requested(more: readonly HomeAction[] = []): HomeRequest {
-  const { note, phase, attempts } = play;
+  const { note, phase, attempts } = game.get();
   const isEarly = phase === 'way' || attempts[0]?.before.isConfirmed === false;
   return { note, isEarly, acts: [...attempts.map(({ choice }) => choice), ...more] };
 }
@@ -168,7 +158,7 @@ export async function performHomeAction(choice: HomeAction): Promise<void> {
   saveSetting('warm-up', 'done');
   pendingActions = [...pendingActions, choice];
   const request = requested(pendingActions);
-  const last = play.steps.at(-1);
+  const last = game.get().steps.at(-1);
   if (last !== undefined)
     updateGame({ steps: [{ moment: applyOptimistically(choice, last.moment), flights: [], ms: 0 }], at: 0, truth: 1 });
   clearTimeout(timer);
@@ -206,7 +196,7 @@ export function pauseAutoplay(): void {
 
 /** Continues from the attempts in the opened link as if they were the visitor's own. */
 export function continueSharedGame(): void {
-  showAttempts(play.friend);
+  showAttempts(game.get().friend);
 }
 
 export function showFilmstripFrame(frame: number, isRunning = false): void {

@@ -39,5 +39,5 @@ export async function startOnsetSearch(holds: string): Promise<void> {
 
 /** Ends the search early, and keeps the points found so far. */
 export function stopOnsetSearch(): void {
-  worker?.enough();
+  worker?.finishEarly();
 }

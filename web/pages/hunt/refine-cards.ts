@@ -28,7 +28,7 @@ export function addCards(counterexamples: readonly HuntCounterexample[], setting
 /** Stops refining the current counterexample, and keeps the best file so far. */
 export function stopRefining(): void {
   const current = giveUp;
-  refiner?.enough();
+  refiner?.finishEarly();
   setTimeout(() => giveUp === current && current?.(), STOP_GRACE_MS);
 }
 
@@ -53,14 +53,14 @@ async function refine(helper: JobClient, found: HuntCounterexample, settings: Hu
   change({ progress: { stage: seeksHarm ? 'extending' : 'minimizing', runs: 0, deviations: found.deviations } });
 
   let refined: HuntCounterexample = seeksHarm ? { ...found, isHarmSearchUnfinished: true } : found;
-  const onSign = ({ progress, extended }: Jobs['refine']['sign']): void => {
+  const onProgress = ({ progress, extended }: Jobs['refine']['sign']): void => {
     refined = extended;
     change({ refined, progress });
   };
   try {
     refined = await new Promise((resolve, reject) => {
       giveUp = () => (helper.end(), resolve(refined));
-      helper.run('refine', { found, settings, text: subject?.codeText ?? '' }, onSign).then(resolve, reject);
+      helper.run('refine', { found, settings, text: subject?.codeText ?? '' }, onProgress).then(resolve, reject);
     });
   } catch (error) {
     huntStore.set({ problem: jobFailureMessage(error) });

@@ -111,7 +111,7 @@ async function runChunkOn(
   const text = huntStore.get().subject?.codeText ?? '';
   let seed = -1;
   let counted = -1;
-  const onSign = (sign: Jobs['chunk']['sign']): void => {
+  const onProgress = (sign: Jobs['chunk']['sign']): void => {
     if (typeof sign === 'number') seed = sign;
     // A chunk that starts over repeats its first runs.
     else if (seed > counted) {
@@ -120,10 +120,10 @@ async function runChunkOn(
     }
   };
   try {
-    return await hunter.run('chunk', { ...task, text }, onSign);
+    return await hunter.run('chunk', { ...task, text }, onProgress);
   } catch (error) {
     if (seed === -1 || jobFailureMessage(error) !== JOB_FAILURES.silent) throw error;
-    return hunter.run('chunk', { ...task, text, hangsAt: seed }, onSign);
+    return hunter.run('chunk', { ...task, text, hangsAt: seed }, onProgress);
   }
 }
 

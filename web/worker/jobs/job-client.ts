@@ -9,10 +9,10 @@ export interface JobClient {
   readonly run: <K extends JobKind>(
     kind: K,
     requested: Jobs[K]['requested'],
-    onSign?: (sign: Jobs[K]['sign']) => void,
+    onProgress?: (sign: Jobs[K]['sign']) => void,
   ) => Promise<Jobs[K]['result']>;
   /** Ends the current job early, with the result so far. */
-  readonly enough: () => void;
+  readonly finishEarly: () => void;
   /** Terminates the worker immediately. The current job's promise never settles. */
   readonly end: () => void;
 }
@@ -21,7 +21,7 @@ interface RunningJob {
   readonly message: { readonly kind: JobKind; readonly requested: unknown };
   /** Remaining attempts, counting the current one. */
   left: number;
-  readonly onSign: (sign: unknown) => void;
+  readonly onProgress: (sign: unknown) => void;
   readonly onDone: (result: unknown) => void;
   readonly onFailed: (error: Error) => void;
 }
@@ -56,38 +56,38 @@ export function startJobClient(): JobClient {
   const onMessage = (data: FromJobWorker): void => {
     watch(job?.message.kind === 'chunk' ? CHUNK_SILENCE_SECONDS * 2 ** (ATTEMPTS - job.left) : SILENCE_SECONDS);
     if (data.type === 'busy') return;
-    if (data.type === 'sign') return job?.onSign(data.sign);
+    if (data.type === 'sign') return job?.onProgress(data.sign);
     stopWatching?.();
     const done = job;
     job = null;
     if (data.type === 'done') done?.onDone(data.result);
     else done?.onFailed(new Error(data.message));
   };
-  const hire = (): Worker => {
+  const startWorker = (): Worker => {
     const made = new Worker(new URL('job-worker.ts', import.meta.url), { type: 'module', name: 'zablab-job' });
     made.addEventListener('error', ({ message }) => die(message || JOB_FAILURES.notLoaded));
     made.addEventListener('message', ({ data }: MessageEvent<FromJobWorker>) => onMessage(data));
     return made;
   };
   const begin = ({ message }: RunningJob): void => {
-    worker ??= hire();
+    worker ??= startWorker();
     worker.postMessage(message, []);
     watch();
   };
 
   return {
-    run: (kind, requested, onSign) =>
+    run: (kind, requested, onProgress) =>
       new Promise((resolve, reject) => {
         job = {
           message: { kind, requested },
           left: ATTEMPTS,
-          onSign: (sign) => onSign?.(sign as Jobs[typeof kind]['sign']),
+          onProgress: (sign) => onProgress?.(sign as Jobs[typeof kind]['sign']),
           onDone: (result) => resolve(result as Jobs[typeof kind]['result']),
           onFailed: reject,
         };
         begin(job);
       }),
-    enough: () => worker?.postMessage({ kind: 'enough' }, []),
+    finishEarly: () => worker?.postMessage({ kind: 'finishEarly' }, []),
     end: () => {
       job = null;
       discard();

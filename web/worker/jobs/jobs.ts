@@ -128,7 +128,7 @@ export type JobKind = keyof Jobs;
 export type ToJobWorker =
   | { readonly [K in JobKind]: { readonly kind: K; readonly requested: Jobs[K]['requested'] } }[JobKind]
   /** Ends the current job early, with the result so far. */
-  | { readonly kind: 'enough' };
+  | { readonly kind: 'finishEarly' };
 
 export type FromJobWorker =
   | { readonly type: 'busy' }

@@ -27,7 +27,10 @@ const ENDINGS = ['commit', 'commit', 'commit', 'commit', 'election', 'election',
 const INTERRUPTED_POINTS_MAX = 14;
 const REPEATED_CRASHES = 2;
 
-/** `draws` makes the smaller choices after the fault. They differ from case to case, so neighboring points try different ones. */
+/**
+ * Yields the moves of one search case: it sets up the situation, injects the fault at the given point of a leader change, and lets later leaders
+ * commit. `draws` makes the smaller choices after the fault, so that neighboring points try different ones.
+ */
 export function* playCase(run: LogRun, { situation, point, fault, survivor, rivalLead, worldSeed }: SearchCase, draws: SeededDraws): Moves {
   const { setUp, isPartition } = SITUATIONS[situation] ?? {};
   if (setUp === undefined) return;

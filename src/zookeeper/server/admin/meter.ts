@@ -3,7 +3,7 @@
  * is measured where ServerMetrics measures it in a real server.
  */
 import { own, peek } from '../../../base/parts.ts';
-import type { HostInput, Item } from '../../../base/step.ts';
+import { isReceivedPacket, type Item } from '../../../base/step.ts';
 import type { Zxid } from '../../../base/zxid.ts';
 import { isQuorumPacket, type QuorumPacket } from '../../zab/packet.ts';
 import type { ZabNote } from '../../zab/note.ts';
@@ -50,17 +50,13 @@ export function meterInput(ctx: ServerContext, input: Item, waiting: number): vo
   }
 }
 
-function isPacket(input: Item): input is Extract<HostInput, { readonly type: 'packet' }> {
-  return input.type === 'packet';
-}
-
 function packetOf(input: Item): QuorumPacket | null {
-  return isPacket(input) && isQuorumPacket(input.packet) ? input.packet : null;
+  return isReceivedPacket(input) && isQuorumPacket(input.packet) ? input.packet : null;
 }
 
 function meterReader(ctx: ServerContext, metrics: ServerMetrics, input: Item): void {
   if (input.type === 'timeout') add(metrics, 'sessionless_connections_expired');
-  if (!isPacket(input) || !isClientPacket(input.packet)) return;
+  if (!isReceivedPacket(input) || !isClientPacket(input.packet)) return;
   if (input.packet.type === 'TLS' && input.packet.failure !== null) add(metrics, 'unsuccessful_handshake');
   if (input.packet.type !== 'CONNECT') return;
   if (peek(ctx.parts, ctx.refs.connections).published === -1) return;
