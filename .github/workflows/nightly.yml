@@ -12,7 +12,10 @@ jobs:
   # .ci/run installs Debian's packages, so it runs in a Debian container.
   parts:
     runs-on: ubuntu-latest
-    container: node:20-bookworm
+    container:
+      image: node:20-bookworm
+      # Otherwise process 1 is `tail`, which reaps no orphans, so a killed process would seem alive.
+      options: --init
     timeout-minutes: 90
     strategy:
       fail-fast: false

@@ -16,3 +16,9 @@ test('the bug report form requires the version and a scenario', () => {
   const { body } = parse(readFileSync('.github/ISSUE_TEMPLATE/bug.yml', 'utf8')) as { body: unknown[] };
   for (const id of ['version', 'scenario']) expect(body).toContainEqual(expect.objectContaining({ id, validations: { required: true } }));
 });
+
+test("every job's container has a process that reaps orphans", () => {
+  const jobs = callers.filter((path) => path.endsWith('.yml')).flatMap((path) => Object.values(parse(readFileSync(path, 'utf8')).jobs));
+  const containers = (jobs as { container?: { options?: string } }[]).flatMap(({ container }) => container ?? []);
+  expect(new Set(containers.map(({ options }) => options))).toEqual(new Set(['--init']));
+});

@@ -1,6 +1,6 @@
 // Drives the system's WebKit, Firefox, and Chromium in the same way. Playwright would need its own builds of the first two.
 
-import { spawn, type ChildProcess } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
@@ -37,10 +37,27 @@ const ENTER_KEY = '\uE007';
 /** One wait covers a whole grade or hunt, which takes WebKit several times as long as Chromium. */
 export const PATIENCE = { timeout: 3 * WAIT_MS, interval: 250 };
 
-const stopGroup =
-  ({ pid }: ChildProcess) =>
-  () =>
-    void process.kill(-pid!);
+/**
+ * Starts a program, and returns the result of `reach` once that succeeds. The program gets a home of its own, because Firefox refuses one that
+ * another user owns, as in GitHub's containers.
+ */
+async function startProgram<T>(command: string, words: readonly string[], reach: () => Promise<T>) {
+  const env = { ...process.env, HOME: newFolder(), WEBKIT_DISABLE_COMPOSITING_MODE: '1' };
+  const child = spawn(command, words, { stdio: ['ignore', 'ignore', 'pipe'], env, detached: true });
+  let errorOutput = '';
+  child.stderr.on('data', (chunk: Buffer) => (errorOutput += chunk.toString()));
+
+  const hasEnded = (): boolean => child.exitCode !== null || child.signalCode !== null;
+  const stop = (): void => void (hasEnded() || process.kill(-child.pid!));
+  try {
+    const connection = await vi.waitFor(() => (hasEnded() ? null : reach()), PATIENCE);
+    if (connection === null) throw new Error(`It exited with ${child.exitCode ?? child.signalCode}.`);
+    return { connection, stop };
+  } catch (cause) {
+    stop();
+    throw new Error(`${command} didn't start. Its error output:\n${errorOutput}`, { cause });
+  }
+}
 
 async function overWebDriver(send: Send, stop: () => void): Promise<Driver> {
   const perform = (type: string, actions: object[]) => send('PerformActions', { actions: [{ type, id: type, actions }] });
@@ -86,17 +103,15 @@ export async function startChromium(executable: string): Promise<Driver> {
 
 export async function startWebKit(): Promise<Driver> {
   const [port = 0] = await freePorts(1);
-  const env = { ...process.env, WEBKIT_DISABLE_COMPOSITING_MODE: '1' };
   const words = ['-a', '-s', '-screen 0 1400x1000x24', 'WebKitWebDriver', `--port=${port}`];
-  const child = spawn('xvfb-run', words, { stdio: 'ignore', env, detached: true });
   const request = async (path: string, body?: object) => {
     const options = body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) };
     const { value } = await (await fetch(`http://127.0.0.1:${port}/${path}`, options)).json();
     if (value?.error) throw new Error(`${value.error}: ${value.message}`);
     return value;
   };
-  const { sessionId } = await vi.waitFor(() => request('session', { capabilities: {} }), PATIENCE);
-  return overWebDriver((command, parameters) => request(`session/${sessionId}/${ROUTES[command]}`, parameters), stopGroup(child));
+  const { connection, stop } = await startProgram('xvfb-run', words, () => request('session', { capabilities: {} }));
+  return overWebDriver((command, parameters) => request(`session/${connection.sessionId}/${ROUTES[command]}`, parameters), stop);
 }
 
 /** Speaks Marionette, which needs no driver: each message is its length, a colon, and JSON. */
@@ -105,12 +120,11 @@ export async function startFirefox(): Promise<Driver> {
   const profile = newFolder();
   // Without DNS, Firefox's own background requests stay on this machine.
   writeFileSync(join(profile, 'user.js'), `user_pref("network.dns.disabled", true);\nuser_pref("marionette.port", ${port});\n`);
-  const child = spawn('firefox-esr', ['--headless', '--marionette', '--profile', profile], { stdio: 'ignore', detached: true });
-  const socket = await vi.waitFor(async () => {
+  const { connection: socket, stop } = await startProgram('firefox-esr', ['--headless', '--marionette', '--profile', profile], async () => {
     const opening = connect(port, '127.0.0.1');
     await once(opening, 'data');
     return opening;
-  }, PATIENCE);
+  });
   let received = Buffer.alloc(0);
   socket.on('data', (chunk: Buffer) => (received = Buffer.concat([received, chunk])));
   const send = async (command: string, parameters: object = {}) => {
@@ -124,7 +138,7 @@ export async function startFirefox(): Promise<Driver> {
     return 'value' in result ? result.value : result;
   };
   await send('NewSession', {});
-  const driver = await overWebDriver(send, () => (socket.destroy(), stopGroup(child)()));
+  const driver = await overWebDriver(send, () => (socket.destroy(), stop()));
 
   // On a busy machine, Firefox can stay on a page that has only just loaded, so each page gets a new tab.
   const open = async (url: string) => {
