@@ -47,7 +47,10 @@ const loadHomePage = () => import('./pages/home/open.tsx');
 const loadWorkbench = () => import('./workbench.tsx');
 
 function navigate(): void {
-  show().catch((error: unknown) => dispatchEvent(new CustomEvent('zablab:start-error', { detail: String(error) })));
+  show().catch((error: unknown) => {
+    console.error(error);
+    dispatchEvent(new CustomEvent('zablab:start-error', { detail: String(error) }));
+  });
 }
 
 // A sandboxed frame can't start workers, which load-failure.js also explains.

@@ -5,6 +5,7 @@ import { InputError } from '../src/scenario/input-error.ts';
 import type { FromWorker, WorkerReply, ToWorker } from './protocol/protocol.ts';
 import type { EditorRequest } from './protocol/assist.ts';
 import { sendHeartbeats } from './worker/heartbeat.ts';
+import { logInternalError } from './worker/internal-error.ts';
 import { checkLimits } from './worker/limits.ts';
 import { stripPosition } from './worker/strip-position.ts';
 import { postToPage } from './worker/post.ts';
@@ -39,6 +40,7 @@ async function assist(id: number, requested: EditorRequest): Promise<void> {
     const openCode = runsText ? await (await import('./worker/load-sandbox.ts')).prepareDraftCode(requested.text) : undefined;
     postToPage({ type: 'assisted', assistance: handleEditorRequest(requested, openCode), id });
   } catch (error) {
+    logInternalError(error);
     postToPage({ type: 'failed', id, message: String(error) });
   }
 }
@@ -48,6 +50,7 @@ async function reply(request: QueuedRequest): Promise<void> {
     checkLimits(request);
     postToPage({ ...(await replyTo(request)), id: request.id });
   } catch (error) {
+    logInternalError(error);
     postToPage(failure(request.id, error));
   }
 }

@@ -128,6 +128,5 @@ suite('browser', findChromium(), (chromium) => {
     }
     await skipStills(page);
     expect(await page.locator('div.lesson-feedback').innerText()).toMatch(/^You solved it/);
-    expect(bench.problems).toEqual([]);
   });
 });

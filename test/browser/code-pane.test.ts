@@ -37,7 +37,6 @@ suite('browser', findChromium(), (chromium) => {
     await status(page, 'Replayed with the same faults: no violation');
     await page.locator('.try-bar .ui-switch').click();
     await page.locator('.cm-failed').waitFor();
-    expect(bench.problems).toEqual([]);
   });
 
   test('a new application is one draft with its scenario, takes a file, and shows a silent error', { tags: ['full'] }, async () => {
@@ -75,7 +74,6 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, 'Edit scenario').click();
     await status(page, 'unhandled rejection at extra.js:1');
     expect(await button(page, 'Replay with my changes').count()).toBe(0);
-    expect(bench.problems).toEqual([]);
   });
 
   test('fixing the error that stopped a run plays on to the next one', async () => {

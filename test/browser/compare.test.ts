@@ -9,7 +9,7 @@ import { chooseAction } from './ensemble.ts';
 import { atEvent, dropText, eventOf, delayRequests, saveScreenshot, region, runCommand, workbench, goToViolation } from './workbench.ts';
 
 suite('browser', findChromium(), (chromium) => {
-  const { open, openAt, problems } = workbench(chromium);
+  const { open, openAt } = workbench(chromium);
   const headline = (page: Page, name: RegExp) => region(page, 'Compare').getByRole('heading', { level: 2, name });
   const compareButton = (page: Page) => page.getByRole('button', { name: 'Compare with the fix' });
   const [FIRST, DECISIVE] = [/^s2 .*\?$/, /^s1 .*\?$/];
@@ -46,7 +46,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.keyboard.press('Escape');
     await atEvent(page, violation);
     await page.getByRole('button', { name: /^\d violations?/ }).waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('if the search fails, a phone shows the first difference with the runs stacked', { tags: ['full'] }, async () => {
@@ -73,7 +72,6 @@ suite('browser', findChromium(), (chromium) => {
     await (await searcher).waitForEvent('close');
     await page.keyboard.press('c');
     await headline(page, /only one run/).waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('a run can be compared with another seed, and a time in the table moves the cursor', { tags: ['full'] }, async () => {
@@ -85,7 +83,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('radio', { name: 'Events' }).click();
     await page.getByRole('rowheader').getByRole('button').nth(3).click();
     await expect.poll(() => eventOf(page)).toBeLessThan(700);
-    expect(problems).toEqual([]);
   });
 
   test('a comparison leads with the card of each run', { tags: ['full'] }, async () => {
@@ -125,6 +122,5 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText(/^The runs are identical until .*\(event 651\b/).waitFor();
     await page.getByRole('radio', { name: 'Events' }).click();
     await page.getByRole('row', { name: /s2 is killed.*s1 is killed/ }).waitFor();
-    expect(problems).toEqual([]);
   });
 });

@@ -91,7 +91,6 @@ suite('browser', findChromium(), (chromium) => {
       await page.getByText('// my best').waitFor();
       await press(page, 'Other versions');
       await page.getByRole('menuitem', { name: /worse/ }).waitFor();
-      expect(bench.problems).toEqual([]);
     },
   );
 
@@ -109,7 +108,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('link', { name: 'Partitions and stale reads' }).click();
     await write(page, 'a: [');
     await page.locator('.cm-mistake').waitFor();
-    expect(bench.problems).toEqual([]);
   });
 
   test("lab 0's scenarios can be read, and both its runs and the home page lead back to it", { tags: ['full'] }, async () => {
@@ -129,7 +127,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.goto(page.url().replace(/#.*/, ''));
     await link(page, 'Continue the course').click();
     await link(page, 'Continue lab 0').waitFor();
-    expect(bench.problems).toEqual([]);
   });
 
   test("lab 5's other files can be read, but not edited", { tags: ['full'] }, async () => {
@@ -139,7 +136,6 @@ suite('browser', findChromium(), (chromium) => {
     await press(page, 'session.ts');
     expect(await page.getByRole('textbox', { name: 'session.ts' }).getAttribute('aria-readonly')).toBe('true');
     expect(await accessibilityViolations(page)).toEqual([]);
-    expect(bench.problems).toEqual([]);
   });
 
   test("a failed reconfiguration's notice appears only with its run, until one succeeds", async () => {

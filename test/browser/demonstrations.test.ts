@@ -26,7 +26,7 @@ async function pressUntil(page: Page, text: string): Promise<void> {
 }
 
 suite('browser', findChromium(), (chromium) => {
-  const { open, openAt, problems } = workbench(chromium);
+  const { open, openAt } = workbench(chromium);
 
   test('on a laptop, the picture has the room, also with five servers, and a fault turns nothing red', { tags: ['full'] }, async () => {
     const page = await open('#s=basics/one-write', LAPTOP);
@@ -46,7 +46,6 @@ suite('browser', findChromium(), (chromium) => {
     await currentSentence(page).getByText('Nothing new for').waitFor();
     await button(page, 'No violations').waitFor();
     expect(await page.getByText(/until:|line failed/).count()).toBe(0);
-    expect(problems).toEqual([]);
   });
 
   test('a phone’s first screen offers Story and the demonstrations, and no card covers their picture', { tags: ['full'] }, async () => {
@@ -61,7 +60,6 @@ suite('browser', findChromium(), (chromium) => {
     await runCommand(page, '12s');
     await page.locator('.result-row').waitFor();
     expect(await page.locator('.result-card').count()).toBe(0);
-    expect(problems).toEqual([]);
   });
 
   test('Logs shows a repair in columns that stay still, and Story says each step once', { tags: ['full'] }, async () => {
@@ -82,7 +80,6 @@ suite('browser', findChromium(), (chromium) => {
     await pressUntil(page, 'may serve clients');
     await page.getByText('Tree replaced, 1 discarded').waitFor();
     expect(await edges()).toEqual(before);
-    expect(problems).toEqual([]);
   });
 
   test('a scenario opens at its subject, unless an older link meant its start', { tags: ['full'] }, async () => {
@@ -113,7 +110,6 @@ suite('browser', findChromium(), (chromium) => {
     await currentSentence(page).getByText('(TCP resends it)').waitFor();
     await page.locator('.scene-message.is-waiting', { hasText: 'lost' }).waitFor();
     await page.locator('.scene-sign.is-x[aria-label*=lost]').waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('a card keeps three buttons and a menu, and says when rows are out of view', { tags: ['full'] }, async () => {

@@ -20,7 +20,7 @@ script:
 `;
 
 suite('browser', findChromium(), (chromium) => {
-  const { blank, openAt, problems } = workbench(chromium);
+  const { blank, openAt } = workbench(chromium);
   const moves = (page: Page, from: number): Promise<unknown> =>
     page.waitForFunction((before) => Number(document.querySelector('.page')?.getAttribute('data-event')) !== before, from);
   const described = (page: Page, words: RegExp): Promise<void> => page.locator('p.messages-line').getByText(words).waitFor();
@@ -43,7 +43,6 @@ suite('browser', findChromium(), (chromium) => {
     await chart.getByRole('heading', { name: 's3 opens alice’s session' }).waitFor();
     await chart.getByRole('treeitem', { name: /PROPOSAL 1\.1/ }).click();
     await isAt(/PROPOSAL/);
-    expect(problems).toEqual([]);
   });
 
   test(
@@ -79,7 +78,6 @@ suite('browser', findChromium(), (chromium) => {
         svg,
       );
       expect(saved).toMatch(/from s3\uFFFD.*in case a better vote comes.*UPTODATE/);
-      expect(problems).toEqual([]);
     },
   );
 
@@ -117,7 +115,6 @@ suite('browser', findChromium(), (chromium) => {
     const here = await eventOf(page);
     await page.locator('.space-time-box').click({ position: { x: 40, y: 60 } });
     await moves(page, here);
-    expect(problems).toEqual([]);
   });
 
   test("W shows an event's causes, and the View menu hides a line", { tags: ['full'] }, async () => {
@@ -128,7 +125,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('menuitem', { name: 'Servers and clients' }).click();
     await page.getByRole('menuitem', { name: 'alice' }).click();
     await expect.poll(() => page.locator('.line-names li').allTextContents()).toEqual(['s1', 's2', 's3']);
-    expect(problems).toEqual([]);
   });
 
   test('Whole run and Metrics fit the pane, highlight the selection, and are accessible', { tags: ['full'] }, async () => {

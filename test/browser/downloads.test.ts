@@ -65,6 +65,7 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test('a picture has its room before it arrives, and says so if it never does', async () => {
+    bench.expectError(/404.*\/pictures\//);
     const page = await bench.browser.newPage();
     const release = await delayRequests(page, /\/pictures\//);
     await page.goto(`${bench.address}#docs=tutorial`, { waitUntil: 'commit' });

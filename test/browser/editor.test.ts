@@ -46,7 +46,7 @@ async function createZoo(page: Page): Promise<void> {
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
-  const { openAt, problems } = bench;
+  const { openAt } = bench;
 
   test('a drag ends when a shorter scenario replaces the text', async () => {
     const page = await openAt(700);
@@ -59,7 +59,6 @@ suite('browser', findChromium(), (chromium) => {
     await editor(page).getByText('Short').waitFor();
     await page.mouse.move(x + 20, y - 30);
     await page.mouse.up();
-    expect(problems).toEqual([]);
   });
 
   test('help closes when a shorter scenario replaces the text', async () => {
@@ -72,7 +71,6 @@ suite('browser', findChromium(), (chromium) => {
 
     await dropText(page, 'name: Short\n');
     await editor(page).getByText('Short').click();
-    expect(problems).toEqual([]);
   });
 
   test('an error appears below its line with an example, which fixes it', async () => {
@@ -90,7 +88,6 @@ suite('browser', findChromium(), (chromium) => {
     await node(page, /^s5\b/).first().waitFor();
     await page.getByText(/Ran with 2 lines changed/).waitFor();
     expect(await shown(page)).toContain('ensemble: { servers: 5 }');
-    expect(problems).toEqual([]);
   });
 
   test('a dropped file with an error opens in the editor without a notice', { tags: ['full'] }, async () => {
@@ -124,7 +121,6 @@ suite('browser', findChromium(), (chromium) => {
     await saveScreenshot(page, 'script-condition');
     await page.keyboard.type('exists on ');
     await page.getByRole('option', { name: 'followers' }).waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('completion catches up with what was typed while the worker was busy', async () => {
@@ -147,7 +143,6 @@ suite('browser', findChromium(), (chromium) => {
     await editor(page).getByText('- lin').first().waitFor();
     await page.evaluate(() => dispatchEvent(new Event('release')));
     await page.getByRole('option', { name: /^link/ }).waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('completion shows its whole help inside the editor, and Tab inserts the example', async () => {
@@ -179,7 +174,6 @@ suite('browser', findChromium(), (chromium) => {
     const session = openSession({ text, file: 'saved', event });
     expect(session.branches[0]!.run.seed).toBe('1');
     expect(frameAt(session, NOTHING).cursor).toMatchObject({ event, hash });
-    expect(problems).toEqual([]);
   });
 
   test('undo restores an unrun draft after another scenario is opened', async () => {
@@ -221,7 +215,6 @@ suite('browser', findChromium(), (chromium) => {
     await editor(page).locator('.cm-line', { hasText: 'kill: leader' }).click();
     await page.keyboard.press('Alt+Enter');
     await page.getByRole('checkbox', { name: 'kill: leader', checked: false }).waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('a click can be undone like any other edit', { tags: ['full'] }, async () => {

@@ -43,7 +43,7 @@ async function stepForward(page: Page, steps: number): Promise<void> {
 }
 
 suite('browser', findChromium(), (chromium) => {
-  const { open, openAt, problems } = workbench(chromium);
+  const { open, openAt } = workbench(chromium);
 
   test('every page can be translated, fits 320 pixels, and starts at its heading', { tags: ['full'] }, async () => {
     const page = await open('#', QUADRUPLED);
@@ -58,7 +58,6 @@ suite('browser', findChromium(), (chromium) => {
       await page.locator('h1:focus font').first().waitFor();
       expect(await page.locator('main').evaluate((main) => main.scrollWidth - main.clientWidth), name).toBe(0);
     }
-    expect(problems).toEqual([]);
   });
 
   test('a translated run steps through every pane and its slides, and keeps its names', { tags: ['full'] }, async () => {
@@ -81,7 +80,6 @@ suite('browser', findChromium(), (chromium) => {
     await slide.waitFor();
     await stepForward(page, 1);
     await expect.poll(async () => (await heard(/./)).at(-1) === (await slide.textContent())).toBe(true);
-    expect(problems).toEqual([]);
   });
 
   test('a challenge starts at its heading, and its replies and goal are announced once', { tags: ['full'] }, async () => {
@@ -105,7 +103,6 @@ suite('browser', findChromium(), (chromium) => {
     await prompt.press('Enter');
     await expect.poll(() => heard(/^The cook of .* \(done\)$/)).toHaveLength(1);
     expect(await heard(/bread, pie/)).toHaveLength(1);
-    expect(problems).toEqual([]);
   });
 
   test("the workbench announces a typed command's reply once", async () => {
@@ -135,7 +132,6 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, 'Grade').press('Enter');
     await expect.poll(() => heard(/^\d+ of 100 points\. Fix this first: .+/)).toHaveLength(1);
     expect(await heard(/./)).toHaveLength(2);
-    expect(problems).toEqual([]);
   });
 
   test('a service on Learn announces its steps', { tags: ['full'] }, async () => {
@@ -152,7 +148,6 @@ suite('browser', findChromium(), (chromium) => {
       .getByRole('status')
       .getByText(/caller lists and watches/)
       .waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('a zoomed failover has room for the picture and Story, with Next in view', { tags: ['full'] }, async () => {
@@ -172,7 +167,6 @@ suite('browser', findChromium(), (chromium) => {
       const next = (await button(page, 'Next step').boundingBox())!;
       expect(next.y + next.height).toBeLessThanOrEqual(viewport.height);
     }
-    expect(problems).toEqual([]);
   });
 
   test('one switch turns off the single-key shortcuts, and stays off after a reload', { tags: ['full'] }, async () => {

@@ -11,7 +11,7 @@ const { text } = FAILING_SCRIPTS.find(({ title }) => title === 'a later write')!
 const CAUSE = `bob's set /a 2 came later, and replaced "1".`;
 
 suite('browser', findChromium(), (chromium) => {
-  const { openAt, problems } = workbench(chromium);
+  const { openAt } = workbench(chromium);
 
   test('the bar reports a failed line, its entries lead to their moments, and the editor gives the same answer', async () => {
     const page = await openAt(100);
@@ -34,6 +34,5 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.cm-why').getByText('Why?').click();
     await page.locator('.cm-why').getByText(CAUSE).waitFor();
     await saveScreenshot(page, 'failed-line-editor');
-    expect(problems).toEqual([]);
   });
 });

@@ -21,7 +21,7 @@ const hashOf = (page: Page): Promise<string | null> => page.locator('.page').get
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
-  const { open, openAt, problems } = bench;
+  const { open, openAt } = bench;
 
   test('strategies and invariants stay under Advanced until the keyboard opens it', async () => {
     const page = await open('#hunt');
@@ -149,7 +149,6 @@ suite('browser', findChromium(), (chromium) => {
         .waitFor();
       await fresh.getByRole('link', { name: 'Edit the change' }).click();
       await fresh.getByRole('textbox', { name: 'Your change to Zab' }).getByText('count > 0').waitFor();
-      expect(problems).toEqual([]);
     },
   );
 
@@ -233,7 +232,6 @@ suite('browser', findChromium(), (chromium) => {
     expect(runToEnd(openRun(parseScenario(text, 'saved'))).ok).toBe(true);
     const { event, hash } = await cursorOf(page);
     expect(frameAt(openSession({ text, file: 'saved', event }), NOTHING).cursor.hash).toBe(hash);
-    expect(problems).toEqual([]);
   });
 
   test("a hunt of the open application finds its bug in the browser's workers", { tags: ['full'] }, async () => {
@@ -251,7 +249,6 @@ suite('browser', findChromium(), (chromium) => {
       .locator('.story')
       .getByText(/Line \d+ of \S+: zk.assert/)
       .waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('the fix can be switched into a run at its violation, and out again', { tags: ['full'] }, async () => {
@@ -277,7 +274,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('menuitem', { name: '3.9.1' }).click();
     await page.waitForFunction(() => !location.hash.includes('preset=fixed'));
     expect(await hashOf(page)).toBe(hash);
-    expect(problems).toEqual([]);
   });
 
   test("the open run's failure rate can be plotted", { tags: ['full'] }, async () => {
@@ -287,6 +283,5 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: /^Share of runs that violate/ }).click();
     await region(page, 'Logs').waitFor();
     await expect.poll(() => eventOf(page)).toBeGreaterThan(1);
-    expect(problems).toEqual([]);
   });
 });

@@ -7,7 +7,7 @@ import { accessibilityViolations } from './accessibility.ts';
 import { atEvent, saveScreenshot, openPanel, workbench, showConsole } from './workbench.ts';
 
 suite('browser', findChromium(), (chromium) => {
-  const { openAt, problems } = workbench(chromium);
+  const { openAt } = workbench(chromium);
 
   test('an event links to its causes, and a server to its znodes', { tags: ['full'] }, async () => {
     const page = await openAt(460, 'failures/leader-crash');
@@ -24,7 +24,6 @@ suite('browser', findChromium(), (chromium) => {
       .click();
     await page.getByRole('group', { name: 'Details of /' }).getByRole('table').waitFor();
     expect(await accessibilityViolations(page, '.znode-card')).toEqual([]);
-    expect(problems).toEqual([]);
   });
 
   test('the console completes a path, pauses at the reply, recalls the command, and reports errors', async () => {
@@ -45,6 +44,5 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText(/isn't a valid zkCli command/).waitFor();
     await saveScreenshot(page, 'inspect-console');
     expect(await accessibilityViolations(page, '.zk-console')).toEqual([]);
-    expect(problems).toEqual([]);
   });
 });

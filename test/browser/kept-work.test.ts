@@ -21,7 +21,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('# my draft').waitFor();
     await page.getByRole('button', { name: 'Revert' }).click();
     await expect.poll(() => editor(page).innerText()).not.toContain('my draft');
-    expect(site.problems).toEqual([]);
   });
 
   test('branches come back after a reload, and Undo restores them after the ensemble is resized', { tags: ['full'] }, async () => {
@@ -45,7 +44,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.keyboard.press('c');
     await page.getByText(/Both were played to 1\d\.\d+ s/).waitFor();
     await saveScreenshot(page, 'compare-branches');
-    expect(site.problems).toEqual([]);
   });
 
   test('branches come back when the address changes while the reload is under way', async () => {

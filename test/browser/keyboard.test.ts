@@ -45,7 +45,7 @@ async function playAndPause(page: Page): Promise<void> {
 }
 
 suite('browser', findChromium(), (chromium) => {
-  const { openAt, problems } = workbench(chromium);
+  const { openAt } = workbench(chromium);
 
   test('shortcuts step, select a server, open its menu, and reach the console', async () => {
     const page = await openAt(650);
@@ -70,7 +70,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.keyboard.press('Shift+Tab');
     await page.getByRole('tab', { name: 'Story' }).press('ArrowRight');
     await page.getByRole('tabpanel', { name: 'Inspect' }).waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('keys control playback after a click, but a control reached by keyboard keeps its keys', { tags: ['full'] }, async () => {
@@ -94,7 +93,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.keyboard.press('Tab');
     await page.getByRole('button', { name: 'Step forward' }).press(' ');
     await atEvent(page, 21);
-    expect(problems).toEqual([]);
   });
 
   test('each popup opens by its key, takes the focus, and closes with Escape', { tags: ['full'] }, async () => {
@@ -113,7 +111,6 @@ suite('browser', findChromium(), (chromium) => {
       await page.keyboard.press('Escape');
       await page.getByRole(role).waitFor({ state: 'detached' });
     }
-    expect(problems).toEqual([]);
   });
 
   test('Tab reaches the header, the run bar, every pane, and the dividers', async () => {

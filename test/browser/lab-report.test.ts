@@ -8,7 +8,7 @@ import { findChromium } from './chromium.ts';
 import { glimpse, region, workbench } from './workbench.ts';
 
 suite('browser', findChromium(), (chromium) => {
-  const { open, problems } = workbench(chromium);
+  const { open } = workbench(chromium);
 
   test("lab 3's report shows one call with its arguments, and folds the other tests", { tags: ['full'] }, async () => {
     const page = await open('#labs=sync', { viewport: { width: 1366, height: 650 } });
@@ -42,7 +42,6 @@ suite('browser', findChromium(), (chromium) => {
       .locator('.first-mistake')
       .getByRole('button', { name: /^sync\.ts:34/ })
       .waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('the syllabus leads to lab 0, whose editor keeps its place and gets an edit from the workbench', { tags: ['full'] }, async () => {
@@ -82,7 +81,6 @@ suite('browser', findChromium(), (chromium) => {
     await program.getByText('PROPOSAL').waitFor({ state: 'detached' });
     await program.press('ControlOrMeta+z');
     await program.getByText('Solved for you').waitFor();
-    expect(problems).toEqual([]);
   });
 
   test("lab 4's steps are in view and mark their lines, and after a reload its failure is retried first", async () => {
@@ -106,7 +104,6 @@ suite('browser', findChromium(), (chromium) => {
     await program.press('ControlOrMeta+Enter');
     await results.getByText('The run that failed last time passes now').waitFor();
     await press('Stop');
-    expect(problems).toEqual([]);
   });
 
   test("after a reload, lab 6 still gets an edit, and a notice names what it can't get", async () => {
@@ -132,7 +129,6 @@ suite('browser', findChromium(), (chromium) => {
 
     await page.getByRole('link', { name: 'Back to the lab' }).click();
     await page.getByRole('textbox', { name: 'Your program' }).getByText('create /apple').waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('a wrapped line continues to the right of its start', async () => {
@@ -145,6 +141,5 @@ suite('browser', findChromium(), (chromium) => {
     );
     expect(Math.round(second! - first!)).toBeLessThan(20);
     expect(await comment.evaluate((span) => span.getClientRects()[0]!.x)).toBe(first);
-    expect(problems).toEqual([]);
   });
 });

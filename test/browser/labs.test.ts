@@ -38,7 +38,7 @@ async function run(page: Page, scenario: string): Promise<void> {
 }
 
 suite('browser', findChromium(), (chromium) => {
-  const { open, problems } = workbench(chromium);
+  const { open } = workbench(chromium);
 
   test('lab 1 can be tried, inspected, finished, and saved', { tags: ['full'] }, async () => {
     const page = await open('#labs=vote');
@@ -77,7 +77,6 @@ suite('browser', findChromium(), (chromium) => {
     const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save', exact: true }).click()]);
     expect(saved.suggestedFilename()).toBe('vote.ts');
     expect(readFileSync(await saved.path(), 'utf8')).toBe(solutionOf('vote'));
-    expect(problems).toEqual([]);
   });
 
   test('lab 7: the narration and the trace show that the starter code never replies', async () => {
@@ -102,7 +101,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText(/you choose the faults/).waitFor();
     await page.goBack();
     await verdict.getByText('0 of 5 points').waitFor();
-    expect(problems).toEqual([]);
   });
 
   test(
@@ -145,7 +143,6 @@ suite('browser', findChromium(), (chromium) => {
       expect(await page.evaluate(() => Object.values(localStorage).join())).toContain(JSON.stringify(solutionOf('log')));
       await clickMessage(page);
       await expect.poll(() => page.locator('.cm-waiting').allTextContents()).toEqual([expect.stringContaining('send(')]);
-      expect(problems).toEqual([]);
     },
   );
 
@@ -180,7 +177,6 @@ suite('browser', findChromium(), (chromium) => {
     await program.press('Control+Space');
     await page.getByRole('option', { name: 'numChildren' }).waitFor();
     expect(await page.getByRole('option', { name: /^string/ }).count()).toBe(0);
-    expect(problems).toEqual([]);
   });
 
   test("an instructor's lab opens from data in the page, and shows what the failing call printed", { tags: ['full'] }, async () => {
@@ -213,7 +209,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('link', { name: 'All labs' }).click();
     await page.getByRole('link', { name: 'Leader election and quorums (exam)' }).waitFor();
     await page.reload();
-    expect(problems).toEqual([]);
   });
 
   test('lab 6: a bug runs, and an invalid script is reported', async () => {
@@ -231,6 +226,5 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('link', { name: /^1 / }).click();
     await program.waitFor();
     await problem.waitFor({ state: 'detached', timeout: 5_000 });
-    expect(problems).toEqual([]);
   });
 });

@@ -8,6 +8,7 @@ suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
 
   test('the home page stays while the server is away, and a retry continues', async () => {
+    bench.expectError(/Failed to (load resource|fetch)|Unable to preload/);
     const page = await bench.browser.newPage({ viewport: { width: 1366, height: 650 } });
     await page.goto(bench.address);
     const heading = await page.locator('h1').textContent();
@@ -24,6 +25,7 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test("a main script that doesn't load is reported", async () => {
+    bench.expectError(/Failed to load resource/);
     const page = await bench.browser.newPage({ viewport: { width: 390, height: 664 }, colorScheme: 'dark' });
     await page.route('**/assets/*.js', (route) => route.abort());
     await page.goto(bench.address);
@@ -33,6 +35,7 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test('an exception at startup is reported', async () => {
+    bench.expectError(/addEventListener is not a function/);
     const page = await bench.browser.newPage();
     await page.addInitScript(() => Object.assign(MediaQueryList.prototype, { addEventListener: undefined }));
     await page.goto(`${bench.address}#what-if`);
@@ -40,6 +43,7 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test('a sandboxed frame says what it lacks, and links to a tab', async () => {
+    bench.expectError(/blocked by CORS policy|net::ERR_FAILED/);
     const page = await bench.browser.newPage();
     await page.goto(`${bench.address}without-server.js`);
     await page.setContent(`<iframe sandbox="allow-scripts" src="${bench.address}#what-if"></iframe>`);

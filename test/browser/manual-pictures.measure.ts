@@ -1,7 +1,7 @@
 // Retakes the pictures in the manual's guides, with `npm run picture`.
 
 import type { Page } from 'playwright-core';
-import { expect, test } from 'vitest';
+import { test } from 'vitest';
 import { blocksOf } from '../manual/blocks.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
@@ -142,6 +142,5 @@ suite('browser', findChromium(), (chromium) => {
     await page.waitForTimeout(2000);
     const subject = selector === undefined ? page : page.locator(selector);
     await subject.screenshot({ path: `docs/images/${name}.png`, animations: 'disabled' });
-    expect(bench.problems).toEqual([]);
   });
 });

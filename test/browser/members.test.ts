@@ -48,7 +48,7 @@ async function replace(page: Page, joiner: string, leaver: string, meanwhile: ()
 }
 
 suite('browser', findChromium(), (chromium) => {
-  const { open, openAt, problems } = workbench(chromium);
+  const { open, openAt } = workbench(chromium);
 
   test(
     'three of five servers are replaced under load, with a crash on the way, and the saved file is the same run',
@@ -77,7 +77,6 @@ suite('browser', findChromium(), (chromium) => {
       const { expectations, properties } = runToEnd(openRun(parseScenario(text, 'saved')));
       expect(expectations.filter(({ ok }) => !ok)).toEqual([]);
       expect(properties.filter(({ status }) => status === 'violated')).toEqual([]);
-      expect(problems).toEqual([]);
     },
   );
 
@@ -96,6 +95,5 @@ suite('browser', findChromium(), (chromium) => {
     await node(page, /^s4 Follower(?!.*not a member)/).waitFor();
     await chooseAction(page, 's1', /^Membership/, /^Remove/);
     await node(page, /^s1 .*not a member/).waitFor();
-    expect(problems).toEqual([]);
   });
 });

@@ -173,7 +173,6 @@ suite('browser', findChromium(), (chromium) => {
     await line(page, '# still broken').waitFor();
     await button(page, 'Revert').click();
     expect(await storedLines(page)).toEqual(['# still broken']);
-    expect(site.problems).toEqual([]);
   });
 
   test.for(sampleOf(KEPT_DRAFTS, 2))('the drafts in %s open at %s, and are read once', async ([file, fragment, marker, count]) => {

@@ -25,7 +25,7 @@ import { restartedNotice } from '../../web/text/notices.ts';
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
-  const { open, openAt, problems } = bench;
+  const { open, openAt } = bench;
 
   test('a link without an event plays at once, and a leader is established', async () => {
     const page = await open();
@@ -34,7 +34,6 @@ suite('browser', findChromium(), (chromium) => {
     expect(new URL(page.url()).hash).toMatch(/^#k=\w+&v=1-[\d.]+&s=basics\/first-steps&seed=1$/);
     await page.getByRole('button', { name: 'Pause', exact: true }).click();
     await page.waitForFunction(() => /s=basics\/first-steps&seed=1&e=\d+/.test(location.hash));
-    expect(problems).toEqual([]);
   });
 
   test('the page shows a loading message until its script and worker are ready', async () => {
@@ -66,7 +65,6 @@ suite('browser', findChromium(), (chromium) => {
     await atEvent(page, 199);
     await openPanel(page, 'Inspect');
     await page.getByRole('button', { name: 'Event 199', exact: true }).waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('killing the leader by a click elects a new one in a new epoch, and the invariants still hold', { tags: ['full'] }, async () => {
@@ -76,7 +74,6 @@ suite('browser', findChromium(), (chromium) => {
     await play(page);
     await node(page, /^s[12] Leader, epoch 2/).waitFor();
     await page.getByRole('button', { name: 'No violations' }).waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('a znode created in the console appears in the tree', async () => {
@@ -102,7 +99,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('created /zoo').first().waitFor();
     expect(await page.getByText('alice> create /zoo lions', { exact: true }).count()).toBe(1);
     await page.getByRole('treeitem', { name: /zoo.*lions/ }).waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('acting in the past starts a branch and keeps the original run', async () => {
@@ -133,7 +129,6 @@ suite('browser', findChromium(), (chromium) => {
     await atEvent(page, event);
     expect(await page.locator('.page').getAttribute('data-hash')).toBe(hash);
     await server(page, 's2', 'Off').waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('a damaged link says so and offers the default and the library', async () => {
@@ -163,6 +158,7 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test('a handler that throws is shown as a bug with its seed and event, and the run before it stays', async () => {
+    bench.expectError(/sabotage/);
     const page = await openAt(600, 'failures/stale-sync');
     // Otherwise the run that looks ahead would get the error.
     await page.getByRole('button', { name: /^Step 1: / }).waitFor();
@@ -187,6 +183,7 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test('a worker that dies restarts at the same event with a clear message', async () => {
+    bench.expectError(/the end/);
     const page = await openAt(600);
     const [worker] = page.workers();
     await worker!.evaluate(() => {
@@ -201,6 +198,7 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test('a panel resends its unanswered query to the next worker', async () => {
+    bench.expectError(/the end/);
     const page = await openAt(600);
     await openPanel(page, 'Inspect');
     const inspector = page.getByRole('tabpanel', { name: 'Inspect' });

@@ -28,7 +28,7 @@ const WIDE = { viewport: { width: 1440, height: 900 } };
 const znode = (page: Page, name: RegExp): Locator => page.getByRole('treeitem', { name });
 
 suite('browser', findChromium(), (chromium) => {
-  const { open, openAt, problems } = workbench(chromium);
+  const { open, openAt } = workbench(chromium);
 
   async function openPartitioned(): Promise<Page> {
     const page = await openAt(5, 'basics/first-steps', WIDE);
@@ -79,7 +79,6 @@ suite('browser', findChromium(), (chromium) => {
     await region(page, 'Znodes').getByRole('button', { name: ZNODES_TEXT.all }).click();
     await page.getByRole('menuitem', { name: 's4' }).click();
     await znode(page, /^config v1/).waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('by keyboard, a range unfolds, a cell jumps to the event that logged it, and a znode collapses', { tags: ['full'] }, async () => {
@@ -102,7 +101,6 @@ suite('browser', findChromium(), (chromium) => {
     for (const key of ['ArrowDown', 'End', 'Enter']) await page.keyboard.press(key);
     await logs.getByRole('button', { name: 's2, 2.3: logged but not fsynced' }).waitFor();
     expect(await eventOf(page)).toBeLessThan(TWO_LEADERS);
-    expect(problems).toEqual([]);
   });
 
   test('a violation is marked in the logs and the tree, and its steps are on the timeline', { tags: ['full'] }, async () => {
@@ -116,7 +114,6 @@ suite('browser', findChromium(), (chromium) => {
       .getByRole('button', { name: /^Step 1/ })
       .click();
     await page.locator('.log-record[data-mark]').first().waitFor({ state: 'detached' });
-    expect(problems).toEqual([]);
   });
 
   test('a pane that failed to render gets another try when another scenario opens', async () => {
@@ -164,6 +161,5 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('[aria-posinset="1"]').waitFor();
     await page.getByRole('button', { name: EVENTS_TEXT.follow }).click();
     await current.waitFor();
-    expect(problems).toEqual([]);
   });
 });

@@ -9,7 +9,7 @@ import { accessibilityViolations } from './accessibility.ts';
 import { dropText, eventOf, saveScreenshot, region, workbench } from './workbench.ts';
 
 suite('browser', findChromium(), (chromium) => {
-  const { open, openAt, problems } = workbench(chromium);
+  const { open, openAt } = workbench(chromium);
   const title = (page: Page, name: string | RegExp) => page.getByRole('heading', { level: 1, name });
 
   test('a scenario opens with its question and the points to watch for', { tags: ['full'] }, async () => {
@@ -51,7 +51,6 @@ suite('browser', findChromium(), (chromium) => {
 
     for (let press = 0; press < 25; press++) await page.keyboard.press('PageDown');
     await title(page, 'No. The leader needs only a quorum.').waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('a remote steps through the violation to the answers and back', { tags: ['full'] }, async () => {
@@ -73,7 +72,6 @@ suite('browser', findChromium(), (chromium) => {
     await title(page, 'Save the log first, then the epoch.').waitFor();
     await page.keyboard.press('PageUp');
     await title(page, /write was lost/).waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('the narration is large and above the stage, arrow keys step, and F returns to the workbench', { tags: ['full'] }, async () => {

@@ -18,7 +18,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.protocol [aria-current=true]', { hasText: 'adoptEpoch' }).waitFor();
     await page.getByRole('button', { name: /^demote/ }).click();
     await page.getByText("demote doesn't fire again").waitFor();
-    expect(bench.problems).toEqual([]);
   });
 
   test("a bug's step has the broken condition, which links to the run and to the Zab page", { tags: ['full'] }, async () => {
@@ -32,7 +31,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.goBack();
     await page.getByRole('link', { name: 'See this condition on the Zab page' }).click();
     await page.getByRole('heading', { name: /Without “the leader's history is already on its disk”/ }).waitFor();
-    expect(bench.problems).toEqual([]);
   });
 
   test(
@@ -59,7 +57,6 @@ suite('browser', findChromium(), (chromium) => {
       expect(await page.getByRole('link', { name: 'What if ZooKeeper did this?' }).getAttribute('href')).toBe('#bug=ack-before-fsync');
       await page.locator('.zab-condition', { hasText: 'someone proposed the epoch' }).click();
       await page.getByText('No failing run is known.').waitFor();
-      expect(bench.problems).toEqual([]);
     },
   );
 });

@@ -10,7 +10,7 @@ import { dropText, openPanel, runCommand, storyRows, workbench } from './workben
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
 
 suite('browser', findChromium(), (chromium) => {
-  const { open, openAt, problems } = workbench(chromium);
+  const { open, openAt } = workbench(chromium);
 
   test('Learn opens with the services, and the first one’s fault is on a laptop’s first screen', { tags: ['full'] }, async () => {
     const page = await open('#learn', LAPTOP);
@@ -35,7 +35,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('link', { name: SERVICES_TEXT.close }).click();
     await page.locator('iframe').waitFor({ state: 'detached' });
     expect(await links.count()).toBe(7);
-    expect(problems).toEqual([]);
   });
 
   test('search leads to a service, whose link opens it in any built-in course', { tags: ['full'] }, async () => {

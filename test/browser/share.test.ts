@@ -134,7 +134,7 @@ test('a link with mismatched hashes reports between which events the runs diverg
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
-  const { open, openAt, problems } = bench;
+  const { open, openAt } = bench;
 
   test('a shared link, iframe, command, and file all describe the same run', async () => {
     const page = await openAt(650);
@@ -169,7 +169,6 @@ suite('browser', findChromium(), (chromium) => {
     await region(page, 'Logs').waitFor();
     expect(await page.getByRole('tab').count()).toBe(0);
     await saveScreenshot(page, 'share-embedded');
-    expect(problems).toEqual([]);
   });
 
   test('a run shared by a program opens at its violation', { tags: ['full'] }, async () => {
@@ -197,7 +196,6 @@ suite('browser', findChromium(), (chromium) => {
       expect(await broken.innerText()).toContain('It is never over');
     }
     await saveScreenshot(linked, 'mark');
-    expect(bench.problems).toEqual([]);
   });
 
   test('the built page works from any server directory under its security policy and makes no third-party requests', async () => {
@@ -300,7 +298,6 @@ suite('browser', findChromium(), (chromium) => {
     await titled(page, 'Leader crash').waitFor();
     await page.goForward();
     await titled(page, 'First steps').waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('over plain HTTP, where there is no clipboard, the link is selected for manual copying', async () => {
@@ -361,7 +358,6 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(async () => (await readFragment(link()))?.link.clicks.length).toBe(1);
     const again = await open(link());
     await node(again, client('isolated')).waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('a file dropped on the page runs, and an invalid scenario is rejected with a message', { tags: ['full'] }, async () => {
@@ -438,6 +434,5 @@ suite('browser', findChromium(), (chromium) => {
     const near = (place: number): unknown => expect.closeTo(place, 0);
     const shown = (await partsOf(page)).map(([font, left, top]) => [font, near(left - x), near(top - y)]);
     expect(await partsOf(elsewhere)).toEqual(shown);
-    expect(problems).toEqual([]);
   });
 });

@@ -57,7 +57,7 @@ const clippedTexts = (page: Page): Promise<string[]> =>
     );
 
 suite('browser', findChromium(), (chromium) => {
-  const { openAt, problems } = workbench(chromium);
+  const { openAt } = workbench(chromium);
   const open = (): Promise<Page> => openAt(5, 'basics/first-steps', { viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' });
 
   test('the keyboard loses a site, slows its links, reaches a client in a group, and breaks DNS', async () => {
@@ -88,7 +88,6 @@ suite('browser', findChromium(), (chromium) => {
     await node(page, /^web ×4 1 down/).waitFor();
     await chooseAction(page, 's2', /^Network/, /^Break DNS/);
     await page.getByRole('button', { name: 'Restore: No DNS s2' }).waitFor({ state: 'attached' });
-    expect(problems).toEqual([]);
   });
 
   test('a slow SNAP shows its progress beside initLimit', { tags: ['full'] }, async () => {
@@ -96,7 +95,6 @@ suite('browser', findChromium(), (chromium) => {
     await runToEnd(page, SNAP, page.locator('.countdown', { hasText: 'initLimit' }));
     await page.locator('.countdown.is-transfer', { hasText: 'receiving' }).waitFor();
     expect(await clippedTexts(page)).toEqual([]);
-    expect(problems).toEqual([]);
   });
 
   test('long names stay readable, a wide tree becomes a list, and an observer stands out', { tags: ['full'] }, async () => {
@@ -105,6 +103,5 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: '9 + 1 observer' }).waitFor();
     expect(await page.locator('.scene-server.is-observer').count()).toBe(1);
     expect(await clippedTexts(page)).toEqual([]);
-    expect(problems).toEqual([]);
   });
 });

@@ -10,6 +10,5 @@ suite('browser', findChromium(), (chromium) => {
     const page = await bench.openAt(100);
     await play(page);
     await expect.poll(() => eventOf(page)).toBeGreaterThan(100);
-    expect(bench.problems).toEqual([]);
   });
 });

@@ -27,7 +27,7 @@ async function advance(page: Page, times: number, key = 'n'): Promise<void> {
 }
 
 suite('browser', findChromium(), (chromium) => {
-  const { open, openAt, problems } = workbench(chromium);
+  const { open, openAt } = workbench(chromium);
 
   test('a write that a fault caught stays above the card', async () => {
     const page = await open('#s=basics/one-write', LAPTOP);
@@ -64,7 +64,6 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => isInView(row)).toBe(true);
     await row.click();
     await atEvent(page, stale);
-    expect(problems).toEqual([]);
   });
 
   test('the step’s znode scrolls into view, beside the request’s chart', { tags: ['full'] }, async () => {
@@ -80,7 +79,6 @@ suite('browser', findChromium(), (chromium) => {
     await storyRows(page)
       .getByRole('treeitem', { name: /REPLY created \/owner/ })
       .waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('Next moves the messages that lead to a step, and rests with its own, while another press skips ahead', async () => {
@@ -109,7 +107,6 @@ suite('browser', findChromium(), (chromium) => {
     expect(await accessibilityViolations(page, '.scene')).toEqual([]);
     await page.keyboard.press('p');
     await message('COMMIT 1.3, s3 → s1').getByText('COMMIT 1.3').waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('maximizing the ensemble enlarges it', { tags: ['full'] }, async () => {

@@ -6,6 +6,7 @@ import { newFolder } from '../support/folder.ts';
 import { WAIT_MS } from '../support/tiers.ts';
 import { BLANK_PAGE, builtPage } from './built-page.ts';
 import { launchProfile } from './chromium.ts';
+import { type PageErrors, watchErrors } from './page-errors.ts';
 import { serveFolder } from './static-host.ts';
 
 /** The options that an open tab can change. */
@@ -20,6 +21,8 @@ export interface Tab {
   page: Page | null;
   /** Init scripts that the current test has added. */
   readonly scripts: Disposable[];
+  /** The current test's errors, from this tab and from every other window. */
+  readonly errors: PageErrors;
 }
 
 export const VIEWPORT = { width: 1280, height: 800 };
@@ -38,18 +41,22 @@ async function start(chromium: string): Promise<Tab> {
   const outDir = builtPage();
   const { address } = await serveFolder(outDir);
   const profile = await launchProfile(chromium, newFolder());
-  extendWaits(profile);
-  return { profile, outDir, address, page: null, scripts: [] };
+  const errors: PageErrors = { seen: [], expected: [] };
+  forEveryContext(profile, (context) => {
+    context.setDefaultTimeout(WAIT_MS);
+    watchErrors(context, errors);
+  });
+  return { profile, outDir, address, page: null, scripts: [], errors };
 }
 
-/** Gives the profile, and every window that a test opens, the same limit for a wait. */
-function extendWaits(profile: BrowserContext): void {
-  profile.setDefaultTimeout(WAIT_MS);
+/** Prepares the profile, and every window that a test opens later. */
+function forEveryContext(profile: BrowserContext, prepare: (context: BrowserContext) => void): void {
+  prepare(profile);
   const browser = profile.browser()!;
   const newContext = browser.newContext.bind(browser);
   browser.newContext = async (options) => {
     const context = await newContext(options);
-    context.setDefaultTimeout(WAIT_MS);
+    prepare(context);
     return context;
   };
 }

@@ -13,7 +13,7 @@ const button = (page: Page, name: string): Locator => page.getByRole('button', {
 const slider = (page: Page): Locator => page.getByRole('slider', { name: 'Event', exact: true });
 
 suite('browser', findChromium(), (chromium) => {
-  const { openAt, problems } = workbench(chromium);
+  const { openAt } = workbench(chromium);
   const found = (page: Page, words: string | RegExp): Promise<void> =>
     page.getByRole('dialog', { name: RUN_UNTIL_TEXT.title }).getByText(words).waitFor();
 
@@ -77,7 +77,6 @@ suite('browser', findChromium(), (chromium) => {
     await atEvent(page, 0);
     await slider(page).press('ArrowRight');
     await atEvent(page, 1);
-    expect(problems).toEqual([]);
   });
 
   test('the timeline zooms, and scrolls along with the cursor', { tags: ['full'] }, async () => {
@@ -93,7 +92,6 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, TIMELINE_TEXT.resetZoom).click();
     await range.waitFor({ state: 'detached' });
     await timeline.getByText('0 s', { exact: true }).waitFor();
-    expect(problems).toEqual([]);
   });
 
   test("the cursor goes by step, by single event, and by the selected server's events", async () => {
@@ -107,7 +105,6 @@ suite('browser', findChromium(), (chromium) => {
     const next = await eventOf(page);
     await button(page, TIMELINE_TEXT.previousStep).click();
     await expect.poll(() => eventOf(page)).toBeLessThan(next);
-    expect(problems).toEqual([]);
   });
 
   test('"Run until" searches by keyboard forward, past the end, and backward', { tags: ['full'] }, async () => {
@@ -119,7 +116,6 @@ suite('browser', findChromium(), (chromium) => {
     expect(first).toBeLessThan(second);
     await page.getByRole('button', { name: 'Next commit' }).click();
     await page.waitForFunction((from) => Number(document.querySelector('.page')?.getAttribute('data-event')) > from, first);
-    expect(problems).toEqual([]);
   });
 
   test('a preset of "Run until" shows its own words, and can be completed and searched backward', async () => {
@@ -163,7 +159,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.keyboard.press('Escape');
     await button(page, TIMELINE_TEXT.stepForward).click();
     await atEvent(page, event + 1);
-    expect(problems).toEqual([]);
   });
 
   test('a search replaced by another one doesn\'t report "Not found"', async () => {
@@ -177,7 +172,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: 'Cancel' }).waitFor();
     expect(await search(page, 's3.acceptedEpoch changed', 'Shift+Enter')).toBeLessThan(700);
     expect(await page.getByText(/^Not found/).count()).toBe(0);
-    expect(problems).toEqual([]);
   });
 
   test("an undone action doesn't happen on replay and can be redone", async () => {
@@ -201,7 +195,6 @@ suite('browser', findChromium(), (chromium) => {
     await node(page, /^s1 Down/)
       .first()
       .waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('changing the seed keeps the earlier actions', async () => {
@@ -211,7 +204,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('textbox', { name: 'Seed' }).fill('7 ');
     await page.keyboard.press('Enter');
     await page.waitForFunction(() => /seed=7(&|$)/.test(location.hash) && location.hash.includes('do='));
-    expect(problems).toEqual([]);
   });
 
   test('on a phone, the options are in a menu, and axe finds no violations', { tags: ['full'] }, async () => {

@@ -38,7 +38,7 @@ async function choose(page: Page, menu: string, item: string): Promise<void> {
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
-  const { open, problems } = bench;
+  const { open } = bench;
   const atEvent = (page: Page, event: string): Promise<void> => page.locator('.timeline-clock').getByText(`event ${event} of`).waitFor();
 
   async function openTrace(text: string, options: BrowserContextOptions = WIDE): Promise<Page> {
@@ -121,7 +121,6 @@ suite('browser', findChromium(), (chromium) => {
     await region(page, 'Servers').getByText('"c3 b7 "').waitFor();
     await saveScreenshot(page, 'trace');
     expect(await accessibilityViolations(page)).toEqual([]);
-    expect(problems).toEqual([]);
   });
 
   test('a long trace is drawn in part, and the keyboard moves along its lines and messages', async () => {
@@ -145,7 +144,6 @@ suite('browser', findChromium(), (chromium) => {
     expect(await diagram.getAttribute('aria-valuetext')).toContain('s2 receives ping from s1: {type: "ping", round: 29996}');
     await page.getByRole('button', { name: TRACE_TEXT.jump }).press('Enter');
     await page.getByText(/^step (\d+) of \1$/).waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('on a phone, a file can be selected, a damaged one is reported, and axe finds no violations', { tags: ['full'] }, async () => {
@@ -157,6 +155,5 @@ suite('browser', findChromium(), (chromium) => {
     await dropText(page, APPLIED_TWICE.slice(0, 999), 'half.trace.json');
     await page.getByText("half.trace.json: this trace isn't valid JSON").first().waitFor();
     await titled(page, 'Step 2: Persistence').waitFor();
-    expect(problems).toEqual([]);
   });
 });

@@ -19,7 +19,7 @@ const VIOLATED_AT = 872;
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
-  const { open, problems } = bench;
+  const { open } = bench;
   const steps = (page: Page): Locator => page.getByRole('list', { name: VIOLATION_TEXT.steps }).locator('> li');
   const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
 
@@ -70,7 +70,6 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, INVARIANTS_TEXT.explain).click();
     await button(page, VIOLATION_TEXT.compare).click();
     await steps(page).first().waitFor({ state: 'detached' });
-    expect(problems).toEqual([]);
   });
 
   test("a violation from the user's own faults becomes a test with one click", { tags: ['full'] }, async () => {
@@ -103,7 +102,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByLabel(BUGS_PAGE_TEXT.search).fill('4643');
     await row('ZOOKEEPER-4643').getByRole('link').click();
     await page.getByRole('heading', { name: BUG_PAGE_TEXT.fix }).waitFor();
-    expect(problems).toEqual([]);
   });
 
   test(
@@ -120,7 +118,6 @@ suite('browser', findChromium(), (chromium) => {
       await cards.getByRole('link').last().click();
       await atEvent(page, VIOLATED_AT);
       await steps(page).first().waitFor();
-      expect(problems).toEqual([]);
     },
   );
 });

@@ -22,7 +22,6 @@ suite('browser', findChromium(), (chromium) => {
     await dropText(page, SLIPS);
     await page.getByRole('button', { name: '2 warnings' }).click();
     await page.getByRole('dialog').getByText('never fired').waitFor();
-    expect(bench.problems).toEqual([]);
   });
 
   test('an experiment in JSON opens as an experiment', async () => {

@@ -31,7 +31,7 @@ async function download(page: Page, name: string): Promise<string> {
 const finished = (page: Page, runs: number): Promise<void> => page.getByText(`${runs} of ${runs} runs`).waitFor();
 
 suite('browser', findChromium(), (chromium) => {
-  const { open, openWindow, problems } = workbench(chromium);
+  const { open, openWindow } = workbench(chromium);
 
   test('the gallery shows every built-in experiment, and a card runs it until it is stopped', async () => {
     const page = await open('#what-if');
@@ -47,7 +47,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: 'Stop' }).click();
     await page.getByRole('button', { name: 'Continue' }).waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
-    expect(problems).toEqual([]);
   });
 
   test("a question's page shows the stored results until a run has finished", { tags: ['full'] }, async () => {
@@ -89,7 +88,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.waitForURL(/[#&]e=/);
     await page.goBack();
     await finished(page, 4);
-    expect(problems).toEqual([]);
   });
 
   test('an experiment with nothing to measure shows its lines, and a failed result opens its run', { tags: ['full'] }, async () => {
@@ -107,7 +105,6 @@ suite('browser', findChromium(), (chromium) => {
       .getByRole('button', { name: 'NONODE' })
       .click();
     await page.getByText('It has path=/x, seed 1.').first().waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('values and text can be changed, errors keep the results, and a reload keeps the changes', { tags: ['full'] }, async () => {
@@ -132,7 +129,6 @@ suite('browser', findChromium(), (chromium) => {
     await finished(page, 6);
     await page.getByRole('button', { name: 'Run', exact: true }).click();
     await titled(page, 'Which fault is worse???').waitFor();
-    expect(problems).toEqual([]);
   });
 
   test('an experiment in the workbench offers to run all of its settings', { tags: ['full'] }, async () => {

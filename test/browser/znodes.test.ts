@@ -15,7 +15,7 @@ const press = (within: Page | Locator, name: string | RegExp): Promise<void> =>
 const cardOf = (page: Page, path: string): Locator => page.getByRole('group', { name: `Details of ${path}`, exact: true });
 
 suite('browser', findChromium(), (chromium) => {
-  const { open, problems } = workbench(chromium);
+  const { open } = workbench(chromium);
 
   test('the count leads to a stale field, Set changes it, and Undo takes that back', async () => {
     const page = await open(KAFKA);
@@ -45,7 +45,6 @@ suite('browser', findChromium(), (chromium) => {
     await press(card.locator('[data-standing=stale]'), /^Written in/);
     await card.getByText('version 0').waitFor();
     expect(await eventOf(page)).toBeLessThan(event);
-    expect(problems).toEqual([]);
   });
 
   test('Find and the palette select a znode by keyboard, and Story keeps its place', { tags: ['full'] }, async () => {
@@ -70,7 +69,6 @@ suite('browser', findChromium(), (chromium) => {
     await press(page, 'Close the details');
     await story.waitFor();
     expect(await story.evaluate((box) => box.scrollTop)).toBe(20);
-    expect(problems).toEqual([]);
   });
 
   test('on a phone, the details are under the tree, where a child is added and deleted', { tags: ['full'] }, async () => {
@@ -83,6 +81,5 @@ suite('browser', findChromium(), (chromium) => {
     await press(cardOf(page, '/brokers/seqid'), 'Delete');
     await page.locator('.zk-input:focus').press('Enter');
     await page.getByText(/doesn’t exist on .*s3/).waitFor();
-    expect(problems).toEqual([]);
   });
 });

@@ -7,21 +7,28 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
 import fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
-import { runCli } from '../../src/cli/program.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { skipPacking } from '../lab/skip-packing.ts';
 import { solutionOf } from '../lab/solutions.ts';
-import { allCommands, memoryTerminal, zablab } from '../support/command-line.ts';
+import { allCommands, memoryTerminal, zablab, runInTerminal } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
+import { runNode } from '../support/node-process.ts';
 import { sampleOf, sampleWhere } from '../support/sample.ts';
 import { withoutStalls } from '../support/stalls.ts';
 
 /** Runs a command in a terminal, and returns its output without colors. NEW stands for a path that doesn't exist yet. */
-async function shown(line: string, columns = 60): Promise<string> {
+async function runLine(line: string, columns = 60): Promise<{ code: number; text: string }> {
   const argv = line.split(' ').map((word) => (word === 'NEW' ? join(newFolder(), 'new') : word));
-  const { out, err } = await zablab(argv, { isTerminal: true, columns });
-  return stripVTControlCharacters(out === '' ? err : out);
+  const { code, out, err } = await zablab(argv, { isTerminal: true, columns });
+  return { code, text: stripVTControlCharacters(out === '' ? err : out) };
 }
+
+function runBuilt(line: string): { code: number | null; text: string } {
+  const { status, stdout } = runNode(['src/cli/zablab.mjs', ...line.split(' '), '--jobs', '1']);
+  return { code: status, text: stdout };
+}
+
+const shown = async (line: string, columns?: number): Promise<string> => (await runLine(line, columns)).text;
 
 const tooWide = (text: string, columns: number): string[] =>
   text.split('\n').filter((line) => line.length > columns && /\S\s+\S/.test(line) && !/^\s*(?:[\w ]+: )?(?:npx )?zablab [a-z]/.test(line));
@@ -29,7 +36,7 @@ const tooWide = (text: string, columns: number): string[] =>
 const served = { out: '', err: '' };
 const ctrlC = new AbortController();
 const interrupt = once(ctrlC.signal, 'abort').then(() => undefined);
-const serving = runCli('serve --port 0 --control-port 0 --quiet'.split(' '), memoryTerminal(served, { interrupt }));
+const serving = runInTerminal('serve --port 0 --control-port 0 --quiet'.split(' '), memoryTerminal(served, { interrupt }));
 afterAll(async () => {
   ctrlC.abort();
   await serving;
@@ -41,31 +48,35 @@ for (const student of ['ann', 'ben']) writeFileSync(join(CLASS, `${student}_vote
 const CONFIG = join(newFolder(), 'zoo.cfg');
 writeFileSync(CONFIG, 'dataDir=/var/zk\nclientPort=2181\ntickTme=1000\n');
 
-const ANSWERS: readonly (readonly [line: string, answer: RegExp])[] = [
-  ['run failures/leader-crash', /^OK: every expectation was met/],
-  ['run failures/leader-crash --bug commit-with-minority --until 1ms', /^FAILED: \d+ of \d+ expectations, on lines /],
-  ['run bugs/ZOOKEEPER-2332', /^Reproduced I-BOOT/],
-  ['replay ZOOKEEPER-2332', /^Reproduced I-BOOT/],
-  ['replay test/kept/session.ndjson', /^The replay /],
-  ['explain zookeeper-2332', /^A server can't restart/],
-  ['report ZOOKEEPER-2332 --no-onset --out NEW', /^A server can't restart/],
-  ['explore models/one-write --states 20', /^Search incomplete/],
-  ['releases 3.8.0 3.9.4', /^Of the modeled bugs, upgrading from 3.8.0 to 3.9.4 fixes/],
-  ['releases', /^Zablab models \d+ bugs in 3\.9\.5 that can lose data/],
-  ['releases 3.8.0', /^Zablab models \d+ bugs in 3\.8\.0 that can lose data/],
-  ['inspect test/kept/serve-data', /^Next start .* s3 becomes the leader/],
-  ['facts', /^[\d,]+ behaviors/],
-  ['run failures/leader-crash ZOOKEEPER-2332', /^2 passed, 0 failed\n/],
-  ['run experiments/failover --set tick=2s --set fault=kill --seeds 1..2', /^How long/],
-  ['hunt --runs 2 --jobs 1', /^No violations/],
-  ['shrink ZOOKEEPER-2332 --out NEW', /^Minimized from/],
-  ['logs test/serverlog/samples/wiped-server/s1.txt', /^\S/],
-  ['list', /^scenarios +\d+/],
-  ['lab list', /^( +0 +)?happen/],
-  ['lab start vote NEW', /^Created/],
-  [`lab grade ${CLASS} --runs 1`, /^2 graded, 2 with full points\n/],
-  [`fault --control ${/control (\S+)\)/.exec(served.out)?.[1]}`, /^s\d is the leader/],
-  ['bench scale --quick', /^-?[\d,.]+ /],
+const ANSWERS: readonly (readonly [line: string, code: number, answer: RegExp])[] = [
+  ['run failures/leader-crash', 0, /^OK: every expectation was met/],
+  ['run failures/leader-crash --bug commit-with-minority --until 1ms', 1, /^FAILED: \d+ of \d+ expectations, on lines /],
+  ['run bugs/ZOOKEEPER-2332', 0, /^Reproduced I-BOOT/],
+  ['replay ZOOKEEPER-2332', 0, /^Reproduced I-BOOT/],
+  ['replay test/kept/session.ndjson', 1, /^The replay had diverged/],
+  ['explain zookeeper-2332', 0, /^A server can't restart/],
+  ['report ZOOKEEPER-2332 --no-onset --out NEW', 0, /^A server can't restart/],
+  ['explore models/one-write --states 20', 0, /^Search incomplete/],
+  ['releases 3.8.0 3.9.4', 0, /^Of the modeled bugs, upgrading from 3.8.0 to 3.9.4 fixes/],
+  ['releases', 0, /^Zablab models \d+ bugs in 3\.9\.5 that can lose data/],
+  ['releases 3.8.0', 0, /^Zablab models \d+ bugs in 3\.8\.0 that can lose data/],
+  ['inspect test/kept/serve-data', 0, /^Next start .* s3 becomes the leader/],
+  ['facts', 0, /^[\d,]+ behaviors/],
+  ['run failures/leader-crash ZOOKEEPER-2332', 0, /^2 passed, 0 failed\n/],
+  ['run experiments/failover --set tick=2s --set fault=kill --seeds 1..2', 0, /^How long.*\nThe median "app outage" is \d/],
+  ['hunt --runs 2 --jobs 1', 0, /^No violations/],
+  ['shrink ZOOKEEPER-2332 --out NEW', 0, /^Minimized from/],
+  [
+    'logs test/serverlog/samples/wiped-server/s1.txt',
+    0,
+    /^Likely root cause: s1 can't start because it has\s+transaction\s+logs\s+but\s+no\s+snapshot/,
+  ],
+  ['list', 0, /^scenarios +\d+/],
+  ['lab list', 0, /^( +0 +)?happen/],
+  ['lab start vote NEW', 0, /^Created/],
+  [`lab grade ${CLASS} --runs 1`, 0, /^2 graded, 2 with full points\n/],
+  [`fault --control ${/control (\S+)\)/.exec(served.out)?.[1]}`, 0, /^s\d is the leader/],
+  ['bench scale --quick', 0, /^-?[\d,.]+ /],
 ];
 
 /** These need a real server, Redis, or the built web UI, or run until Ctrl-C, so other files test their output. */
@@ -107,14 +118,20 @@ test('a long run opens with its verdict too, and loses no line of its narration'
 // A benchmark takes seconds, even with --quick.
 test.for(sampleWhere(ANSWERS, ([line]) => !line.startsWith('bench')))(
   '%s opens with its answer, and --quiet keeps only that',
-  async ([line, answer]) => {
+  async ([line, code, answer]) => {
     skipPacking();
-    const [whole, quiet] = [await shown(line), await shown(`${line} --quiet`)];
+    // An experiment's worker threads exist only in the built command, which doesn't wrap what it prints to a pipe.
+    const isBuilt = line.includes('experiments/');
+    const run = isBuilt ? runBuilt : runLine;
+
+    const { code: wholeCode, text: whole } = await run(line);
+    const { code: quietCode, text: quiet } = await run(`${line} --quiet`);
+    expect([wholeCode, quietCode]).toEqual([code, code]);
     expect(whole).toMatch(answer);
     expect(quiet).toMatch(answer);
     expect(quiet.split('\n').length).toBeLessThanOrEqual(10);
     expect(quiet.length).toBeLessThan(whole.length);
-    expect(tooWide(whole, 60)).toEqual([]);
+    if (!isBuilt) expect(tooWide(whole, 60)).toEqual([]);
   },
 );
 

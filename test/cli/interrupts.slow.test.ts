@@ -1,6 +1,6 @@
 // Every long command stops on a signal, leaves nothing behind, and checks its output paths before it starts.
 
-import { spawn, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,6 +10,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { solutionOf } from '../lab/solutions.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
+import { runNode, startNode } from '../support/node-process.ts';
 import { sampleWhere } from '../support/sample.ts';
 
 const LAUNCHER = 'src/cli/zablab.mjs';
@@ -17,7 +18,7 @@ const folder = newFolder();
 const at = (name: string): string => join(folder, name);
 
 beforeAll(() => {
-  spawnSync(process.execPath, [LAUNCHER, '--version']); // Rebuilds the bundle if it's out of date.
+  runNode([LAUNCHER, '--version']); // Rebuilds the bundle if it's out of date.
   writeFileSync(at('endless.yaml'), 'name: Endless\nmode: coarse\nuntil: 900h\n');
   writeFileSync(at('expecting.yaml'), 'name: Endless\nseed: 1\nmode: coarse\nuntil: 900h\nexpect: [violates: I-LOSS]\n');
   writeFileSync(at('loop.mjs'), `export default { id: 'loop', edits: [{ layer: 'zab', set: 'voteBeats', to: () => { for (;;); } }] };`);
@@ -72,7 +73,7 @@ test.concurrent.for(sampleWhere(SIGNALED, ([name]) => SAMPLE.includes(name)))(
   '%s stops on %s and leaves no process or temporary file',
   async ([, signal, argv], { expect, onTestFinished }) => {
     const temporary = newFolder();
-    const child = spawn(process.execPath, [LAUNCHER, ...argv], {
+    const child = startNode([LAUNCHER, ...argv], {
       env: { ...process.env, TMPDIR: temporary },
       stdio: ['pipe', 'ignore', 'pipe'],
     });
@@ -96,7 +97,7 @@ test.concurrent.for([
   ['explore', 'models/one-write'],
   ['serve', '--port', '0', '--control-port', '0', '--data', at('looping')],
 ])("%s ends by itself when a rule in the user's file doesn't return", async (argv, { expect, onTestFinished }) => {
-  const child = spawn(process.execPath, [LAUNCHER, ...argv, '--bug', at('loop.mjs')], { stdio: ['ignore', 'ignore', 'pipe'] });
+  const child = startNode([LAUNCHER, ...argv, '--bug', at('loop.mjs')], { stdio: ['ignore', 'ignore', 'pipe'] });
   onTestFinished(() => void child.kill('SIGKILL'));
   const [err, [code]] = await Promise.all([text(child.stderr), once(child, 'exit')]);
   expect({ code, err }).toEqual({ code: 2, err: expect.stringMatching(/^zablab: .*loop\.mjs: voteBeats doesn't return\..*\n$/) });

@@ -1,6 +1,5 @@
 // Oversized input is refused before it fills the memory.
 
-import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,11 +9,12 @@ import { gzipSync } from 'node:zlib';
 import { beforeAll, expect, test } from 'vitest';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
+import { runNode, startNode } from '../support/node-process.ts';
 import { everyNth } from '../support/sample.ts';
 
 const LAUNCHER = 'src/cli/zablab.mjs';
 
-beforeAll(() => void spawnSync(process.execPath, [LAUNCHER, '--version'])); // Rebuilds the bundle if it's out of date.
+beforeAll(() => void runNode([LAUNCHER, '--version'])); // Rebuilds the bundle if it's out of date.
 
 /** Reports the peak memory, because a heap limit doesn't cover buffers. On Linux, maxRSS starts at the size of the parent process, but VmHWM doesn't. */
 const PEAK = `data:text/javascript,${encodeURIComponent(String.raw`
@@ -25,7 +25,7 @@ const PEAK = `data:text/javascript,${encodeURIComponent(String.raw`
 `)}`;
 
 async function capped(argv: readonly string[], input: Iterable<string>): Promise<{ code: unknown; err: string; peakMb: number }> {
-  const child = spawn(process.execPath, ['--max-old-space-size=128', '--import', PEAK, LAUNCHER, ...argv]);
+  const child = startNode(['--max-old-space-size=128', '--import', PEAK, LAUNCHER, ...argv]);
   child.stdin.on('error', () => undefined);
   Readable.from(input).pipe(child.stdin);
   const [out, err, [code]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'exit')]);

@@ -2,8 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { makePrinter } from '../../src/cli/io/printer.ts';
-import { runCli } from '../../src/cli/program.ts';
-import { memoryTerminal, zablab } from '../support/command-line.ts';
+import { memoryTerminal, zablab, runInTerminal } from '../support/command-line.ts';
 
 function print(text: string, { isUnderNpx = true, isData = false, stream = 'out' } = {}) {
   const printed = { out: '', err: '' };
@@ -36,20 +35,20 @@ test.for(['run --sed 1 basics/watch', 'lab start raft', 'run missing.yaml', 'bas
   'the advice after `npx zablab %s` has npx',
   async (line) => {
     const printed = { out: '', err: '' };
-    await runCli(line.split(' '), { ...memoryTerminal(printed), isUnderNpx: true });
+    await runInTerminal(line.split(' '), { ...memoryTerminal(printed), isUnderNpx: true });
     expect(printed.err).toContain('`npx zablab ');
   },
 );
 
 test('`npx zablab` alone suggests commands with npx', async () => {
   const printed = { out: '', err: '' };
-  await runCli([], { ...memoryTerminal(printed), isUnderNpx: true });
+  await runInTerminal([], { ...memoryTerminal(printed), isUnderNpx: true });
   expect(printed.err).toMatch(/^(npx zablab .*\n)+$/);
 });
 
 test('help is the same under npx', async () => {
   const printed = { out: '', err: '' };
-  await runCli(['fault', '--help'], { ...memoryTerminal(printed), isUnderNpx: true });
+  await runInTerminal(['fault', '--help'], { ...memoryTerminal(printed), isUnderNpx: true });
   expect(printed.out).toBe((await zablab(['fault', '--help'])).out);
 });
 

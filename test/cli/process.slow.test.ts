@@ -1,12 +1,13 @@
 // The command as a separate process: exit codes, signals and pipes.
 
-import { spawn, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { newFolder } from '../support/folder.ts';
 import { expectTexts } from '../support/messages.ts';
+import { runNode, startNode } from '../support/node-process.ts';
 
 const launcher = join('src', 'cli', 'zablab.mjs');
 let endless: string;
@@ -18,7 +19,7 @@ beforeAll(() => {
 });
 
 function zablab(input: string, ...args: string[]): { status: number | null; stdout: string; stderr: string } {
-  return spawnSync(process.execPath, [launcher, ...args], { encoding: 'utf8', input });
+  return runNode([launcher, ...args], { input });
 }
 
 test('a passing run exits with 0, narrates on stdout, and leaves stderr empty', () => {
@@ -47,7 +48,7 @@ test('a command with a progress line also exits on bad input', async () => {
 
 test('Ctrl-C stops a run with partial results and exit code 130', async () => {
   const trace = join(newFolder(), 'trace.ndjson');
-  const child = spawn(process.execPath, [launcher, 'run', endless, '--trace', trace]);
+  const child = startNode([launcher, 'run', endless, '--trace', trace]);
   const closed = once(child, 'close');
   let out = '';
   child.stdout.on('data', (text: Buffer) => void (out += text.toString()));
@@ -60,7 +61,7 @@ test('Ctrl-C stops a run with partial results and exit code 130', async () => {
 });
 
 test('Ctrl-C kills a command that cannot check for interrupts', async () => {
-  const child = spawn(process.execPath, [launcher, 'explain', endless, '--mutate', 'take-when-read']);
+  const child = startNode([launcher, 'explain', endless, '--mutate', 'take-when-read']);
   // It prints nothing before its answer. On a slow machine the signal may come during startup, which ends it too.
   setTimeout(() => child.kill('SIGINT'), 2000);
   const [status, signal] = await once(child, 'close');

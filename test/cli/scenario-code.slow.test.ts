@@ -1,11 +1,11 @@
 // A scenario's code runs however the YAML is laid out, and its errors name a line of the scenario's file.
 
-import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
+import { runNode } from '../support/node-process.ts';
 
 const RULE = 'export const followerFsyncsBeforeAck = false;';
 const LAYOUTS: Readonly<Record<string, (name: string) => string>> = {
@@ -43,5 +43,5 @@ test.for([
   const cwd = newFolder();
   writeFileSync(join(cwd, 'own.yaml'), text);
   const argv = [resolve('src/cli/zablab.mjs'), ...line.split(' '), 'own.yaml'];
-  expect(spawnSync(process.execPath, argv, { cwd, encoding: 'utf8' }).stdout).toContain(message);
+  expect(runNode(argv, { cwd }).stdout).toContain(message);
 });

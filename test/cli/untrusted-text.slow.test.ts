@@ -5,9 +5,8 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { setTimeout as pause } from 'node:timers/promises';
-import { runCli } from '../../src/cli/program.ts';
 import { writeFragment } from '../../src/scenario/share/fragment.ts';
-import { memoryTerminal, zablab } from '../support/command-line.ts';
+import { memoryTerminal, zablab, runInTerminal } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
 
 const folder = newFolder();
@@ -110,7 +109,7 @@ describe('control characters in untrusted text are escaped', () => {
     const printed = { out: '', err: '' };
     let interrupt: () => void = () => undefined;
     const interrupted = new Promise<void>((resolve) => (interrupt = resolve));
-    const served = runCli(['serve', file, '--port', '0', '--control', '0'], memoryTerminal(printed, { interrupt: interrupted }));
+    const served = runInTerminal(['serve', file, '--port', '0', '--control', '0'], memoryTerminal(printed, { interrupt: interrupted }));
     while (printed.out === '') await pause(5);
     const control = /control (\S+)\)/.exec(printed.out)?.[1] ?? '';
     const { out, err } = await zablab(['fault', '--control', control, `c1: "create /x '${EVIL}'"`]);

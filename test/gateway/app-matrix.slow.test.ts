@@ -5,7 +5,6 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { ACTION_RECORDS, VERB_DEFINED_ACTION_TYPES, VERB_NAMES, VERB_OF_TYPE } from '../../src/actions/catalog.ts';
-import { runCli } from '../../src/cli/program.ts';
 import { startEnsemble } from '../../src/gateway/library.ts';
 import { takeOver } from '../../src/node/take-over.ts';
 import { CONDITION_FORMS } from '../../src/scenario/condition.ts';
@@ -14,7 +13,7 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { parseScriptLines } from '../../src/simulation/parse-line.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 import { clientOf } from '../real/clients/node-client.ts';
-import { memoryTerminal, zablab } from '../support/command-line.ts';
+import { memoryTerminal, zablab, runInTerminal } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
 import { sampleOf } from '../support/sample.ts';
 import { tcpClient, type TcpClient } from '../support/tcp-client.ts';
@@ -98,7 +97,7 @@ async function withServe(record: string): Promise<Host> {
   writeFileSync(scenario, SCENARIO);
   let interrupt = (): void => undefined;
   const terminal = memoryTerminal(printed, { interrupt: new Promise((resolve) => (interrupt = resolve)) });
-  const ended = runCli(['serve', scenario, '--port', '0', '--control-port', '0', '--app', 'w', '--record', record], terminal);
+  const ended = runInTerminal(['serve', scenario, '--port', '0', '--control-port', '0', '--app', 'w', '--record', record], terminal);
   await vi.waitFor(() => expect(printed.out).toContain('w connects to'), { timeout: 30_000 });
   const [, control = '', port] = /control (\S+)\)\nw connects to \S+?:(\d+)/.exec(printed.out) ?? [];
   const run: Host['run'] = async (body) => {

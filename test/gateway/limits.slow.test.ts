@@ -1,6 +1,6 @@
 // An ensemble that exceeds the memory of its process. It warns first, then exits with the cause and the remedy instead of the engine's stack trace.
 
-import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
+import { type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,6 +12,7 @@ import { makeEnsembleSpec } from '../../src/ensemble/spec.ts';
 import { watchResourceLimits } from '../../src/gateway/limits.ts';
 import { OPEN_ACL_UNSAFE } from '../../src/zookeeper/server/protocol.ts';
 import { newFolder } from '../support/folder.ts';
+import { runNode, startNode } from '../support/node-process.ts';
 import { tcpClient, type Call } from '../support/tcp-client.ts';
 
 /** Each value differs, because equal ones share their memory when a directory is opened again. */
@@ -32,7 +33,7 @@ interface Ended {
 
 /** Creates znodes through the first port that the process prints, until the connection is lost. */
 async function outgrow(...argv: string[]): Promise<Ended> {
-  const child = spawn(process.execPath, [`--max-old-space-size=${MEMORY_MB}`, ...argv], { stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = startNode([`--max-old-space-size=${MEMORY_MB}`, ...argv], { stdio: ['ignore', 'pipe', 'pipe'] });
   let err = '';
   child.stderr.on('data', (chunk) => (err += String(chunk)));
   const exit = once(child, 'exit');
@@ -71,7 +72,7 @@ test('serve --data reopens a directory that it filled up to its limit, and refus
   const argv = [join('src', 'cli', 'zablab.mjs'), 'serve', '--port', '0', '--control', '0', '--data', newFolder()];
   const { acknowledged, err } = await outgrow(...argv);
   expect(err).toMatch(END);
-  const child = spawn(process.execPath, [`--max-old-space-size=${MEMORY_MB}`, ...argv], { stdio: ['ignore', 'pipe', 'ignore'] });
+  const child = startNode([`--max-old-space-size=${MEMORY_MB}`, ...argv], { stdio: ['ignore', 'pipe', 'ignore'] });
   onTestFinished(() => void child.kill('SIGKILL'));
   const client = await tcpClient(await portOf(child));
   await client.handshake();
@@ -79,8 +80,7 @@ test('serve --data reopens a directory that it filled up to its limit, and refus
   expect(listed.match(/large-/g)?.length).toBeGreaterThanOrEqual(acknowledged);
   child.kill('SIGKILL');
   await once(child, 'exit');
-  const smaller = spawnSync(process.execPath, [`--max-old-space-size=${MEMORY_MB / 2}`, ...argv], {
-    encoding: 'utf8',
+  const smaller = runNode([`--max-old-space-size=${MEMORY_MB / 2}`, ...argv], {
     timeout: 60_000,
   });
   expect(smaller.stderr).toContain("doesn't fit into this process's 32 MB");
@@ -89,7 +89,7 @@ test('serve --data reopens a directory that it filled up to its limit, and refus
 
 test('serve --data refuses a directory whose logs fit in memory until the servers replay them', async () => {
   const argv = [join('src', 'cli', 'zablab.mjs'), 'serve', '--port', '0', '--control', '0', '--fast-start', '--data', newFolder()];
-  const child = spawn(process.execPath, argv, { stdio: ['ignore', 'pipe', 'ignore'] });
+  const child = startNode(argv, { stdio: ['ignore', 'pipe', 'ignore'] });
   onTestFinished(() => void child.kill('SIGKILL'));
   const client = await tcpClient(await portOf(child));
   await client.handshake();
@@ -101,8 +101,7 @@ test('serve --data refuses a directory whose logs fit in memory until the server
   const stopped = join(newFolder(), 'stopped.yaml');
   writeFileSync(stopped, 'name: stopped\nstart: none\n');
   for (const scenario of [[], [stopped]]) {
-    const { status, stderr } = spawnSync(process.execPath, [`--max-old-space-size=${MEMORY_MB}`, ...argv, ...scenario], {
-      encoding: 'utf8',
+    const { status, stderr } = runNode([`--max-old-space-size=${MEMORY_MB}`, ...argv, ...scenario], {
       timeout: 120_000,
     });
     expect([status, stderr]).toEqual([2, expect.stringContaining("doesn't fit into this process's 64 MB")]);

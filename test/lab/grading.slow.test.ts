@@ -10,6 +10,7 @@ import { describeRegrade, gradeKey, readSavedGrade } from '../../src/cli/lab/sav
 import { prepareStudentProgram } from '../../src/cli/workers/student-command.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
+import { runNode } from '../support/node-process.ts';
 import { solutionOf } from './solutions.ts';
 
 function folderWith(files: Readonly<Record<string, string>>): string {
@@ -90,7 +91,7 @@ test("the time limit ends a program's children and wrapper, and removes its temp
   const [temporary, folder] = [newFolder(), folderWith({ 'bob/log.py': 'import subprocess\nsubprocess.run(["sleep", "600"])\n' })];
   const wrapper = `sh -c 'echo $$ > ${join(folder, 'group')}; "$@"; true' sh`;
   const argv = ['src/cli/zablab.mjs', 'lab', 'grade', folder, '--budget', '15s', '--with', wrapper];
-  const { stdout } = spawnSync(process.execPath, argv, { encoding: 'utf8', env: { ...process.env, TMPDIR: temporary } });
+  const { stdout } = runNode(argv, { env: { ...process.env, TMPDIR: temporary } });
   expect(stdout).toContain('grading took more than 15 s');
   expect(readdirSync(temporary).filter((name) => name.startsWith('zablab-log'))).toEqual([]);
   const processes = (): string => spawnSync('ps', ['-A', '-o', 'pgid=,stat='], { encoding: 'utf8' }).stdout;

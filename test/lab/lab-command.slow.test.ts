@@ -1,6 +1,5 @@
 // `zablab lab` as students and teachers use it.
 
-import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -9,6 +8,7 @@ import { submissionFileName, isBugFindingLab, isProgramLab } from '../../src/lab
 import { LABS } from '../../src/lab/labs.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
+import { runNode } from '../support/node-process.ts';
 import { IS_FULL_RUN, sampleWhere } from '../support/sample.ts';
 import { skipPacking } from './skip-packing.ts';
 import { solutionOf } from './solutions.ts';
@@ -142,7 +142,7 @@ test('a submission that hangs times out ungraded, and the others are still grade
   const hang = "return [].concat(new Array(4294967295)).join('').length === 0;";
   handIn(folder, 'ben', 'vote', solutionOf('vote', [['return candidate.leader > mine.leader;', hang]]));
   const argv = ['src/cli/zablab.mjs', 'lab', 'grade', folder, '--seeds', '2', '--jobs', '2', '--json'];
-  const { status, stdout } = spawnSync(process.execPath, argv, { encoding: 'utf8' });
+  const { status, stdout } = runNode(argv);
   const { submissions, notJudged } = gradingReportJson.parse(JSON.parse(stdout));
   expect(status).toBe(1);
   expect(submissions.map(({ student, points }) => [student, points])).toEqual([['ann', 100]]);

@@ -1,6 +1,6 @@
 // The copy of Zablab that `lab start` hands out, made by the published package and installed as npm would.
 
-import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,6 +10,7 @@ import { VERSION } from '../../src/base/version.ts';
 import { FOLLOWED_FILE } from '../../src/scenario/followed-file.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
+import { runNode, startNode } from '../support/node-process.ts';
 import { unpackPackage } from '../support/package.ts';
 import { skipPacking } from './skip-packing.ts';
 
@@ -21,7 +22,7 @@ const lab = join(project, 'vote');
 const copy = join(lab, 'node_modules', 'zablab');
 let handedOutBytes = 0;
 
-const node = (cwd: string, ...words: string[]) => spawnSync(process.execPath, words, { cwd, encoding: 'utf8' });
+const node = (cwd: string, ...words: string[]) => runNode(words, { cwd });
 
 function filesIn(folder: string): string[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) => statSync(join(folder, path)).isFile());
@@ -56,7 +57,7 @@ test('the copy grades the lab, and can be imported', () => {
 });
 
 test('the copy serves the web UI that the handout links to', async () => {
-  const server = spawn(process.execPath, [LAUNCHER, 'page', '--port', '0', '--quiet'], { cwd: lab });
+  const server = startNode([LAUNCHER, 'page', '--port', '0', '--quiet'], { cwd: lab });
   onTestFinished(() => void server.kill());
   const address = String(await once(server.stdout, 'data')).trim();
   const [, script = ''] = /type="module"[^>]* src="([^"]+)"/.exec(await (await fetch(address)).text()) ?? [];
@@ -66,7 +67,7 @@ test('the copy serves the web UI that the handout links to', async () => {
 test('the copy serves a trace of lab 7 to its page', async () => {
   const text = readFileSync('test/kept/lab/deleted-entry.trace.json', 'utf8');
   writeFileSync(join(project, 'ada-log-4.trace.json'), text);
-  const server = spawn(process.execPath, [LAUNCHER, 'page', '../ada-log-4.trace.json', '--port', '0', '--quiet'], { cwd: lab });
+  const server = startNode([LAUNCHER, 'page', '../ada-log-4.trace.json', '--port', '0', '--quiet'], { cwd: lab });
   onTestFinished(() => void server.kill());
   const address = String(await once(server.stdout, 'data')).trim();
   expect(await (await fetch(address)).text()).toContain('content="trace"');

@@ -4,6 +4,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
+import { EXIT_CODE } from '../../src/cli/io/exit-code.ts';
 import { skipPacking } from '../lab/skip-packing.ts';
 import { newFolder } from '../support/folder.ts';
 import { deadLinks } from '../tidy/pages.ts';
@@ -90,6 +91,7 @@ test.for(IN_READING_ORDER.filter(hasCommands))('the commands in %s print what th
     saveFile(block);
     for (const { command, shown } of language === 'console' ? commandsOf(code) : []) {
       const { stdout, status } = spawnSync('bash', ['-c', `exec 2>&1\n${command}`], { cwd, env, encoding: 'utf8', timeout: 240_000 });
+      expect.soft(status, `${command} had an internal error:\n${stdout}`).not.toBe(EXIT_CODE.bug);
       if (!shown.includes('Warning')) expect.soft(stdout, command).not.toMatch(/^Warning: /m);
       // A command that's shown without output has to succeed.
       const isRight = shown === '' ? status === 0 : isAsShown(shown, stdout);

@@ -1,10 +1,10 @@
 // The process of a real server ends with the command that started it. A program that only sleeps takes the place of Java.
 
-import { spawn } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { newFolder } from '../support/folder.ts';
+import { startNode } from '../support/node-process.ts';
 
 function isAlive(pid: number): boolean {
   try {
@@ -27,7 +27,7 @@ test.for([
   );
   writeFileSync(join(folder, 'zookeeper.jar'), '');
   const argv = [join('src', 'cli', 'zablab.mjs'), 'serve', '--real', 's1', '--jar', folder, '--port', '0', '--control', '0'];
-  const command = spawn(process.execPath, argv, { env: { ...process.env, PATH: `${folder}:${process.env['PATH']}` }, stdio: 'ignore' });
+  const command = startNode(argv, { env: { ...process.env, PATH: `${folder}:${process.env['PATH']}` }, stdio: 'ignore' });
   await vi.waitFor(() => expect(existsSync(pidFile) && readFileSync(pidFile, 'utf8')).toMatch(/^\d+\n$/), 50_000);
   const server = Number(readFileSync(pidFile, 'utf8'));
   if (atStart === '') expect(isAlive(server)).toBe(true);

@@ -4,9 +4,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { VERSION } from '../../src/base/version.ts';
-import { runCli } from '../../src/cli/program.ts';
 import { HUNT_STRATEGIES } from '../../src/search/strategies/strategy.ts';
-import { memoryTerminal, zablab } from '../support/command-line.ts';
+import { memoryTerminal, zablab, runInTerminal } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
 import { summarizeSeed } from './strategy-seeds.ts';
 
@@ -49,7 +48,7 @@ test("Ctrl-C during a seed's second strategy isn't a pass", async () => {
   // The first strategy's hunt is saved as complete when it ends.
   const breathe = async () => readdirSync(out).includes('hunt.json') && savedIn(out).complete;
   const terminal = { ...memoryTerminal({ out: '', err: '' }), breathe };
-  expect(await runCli(['hunt', '--seed', '46', '--jobs', '1', '--out', out], terminal)).toBe(130);
+  expect(await runInTerminal(['hunt', '--seed', '46', '--jobs', '1', '--out', out], terminal)).toBe(130);
 });
 
 test('the command that repeats a finding names the default strategy too', async () => {

@@ -1,8 +1,8 @@
 // A run with simple timing says what it leaves out, but only where that matters.
 
-import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { zablab } from '../support/command-line.ts';
+import { runNode } from '../support/node-process.ts';
 import { runText } from '../support/run-text.ts';
 import { IS_FULL_RUN, sampleOf } from '../support/sample.ts';
 
@@ -83,8 +83,7 @@ test('the terminal prints the line under the verdict, and JSON has it', async ()
 test('an experiment prints the line once under its answer, unless it compares the timings', () => {
   const text = `name: Lossy\nseeds: 1..2\n${CLIENT}\nscript: [${[LOSS, ...TRAFFIC].join(', ')}]`;
   // Its workers need the built command.
-  const print = (input: string, flag: string): string =>
-    spawnSync(process.execPath, ['src/cli/zablab.mjs', 'run', '-', flag], { input, encoding: 'utf8' }).stdout;
+  const print = (input: string, flag: string): string => runNode(['src/cli/zablab.mjs', 'run', '-', flag], { input }).stdout;
 
   expect(print(text, '--quiet').match(/^Simple timing leaves out/gm)).toHaveLength(1);
   if (IS_FULL_RUN) expect(JSON.parse(print(text, '--json')).runs[1].timingCaveat).toContain('latencies under loss');

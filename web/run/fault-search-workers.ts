@@ -28,7 +28,7 @@ export function searchInWorkers(
     onEnd({ found, problem });
   };
   for (const [i, worker] of workers.entries()) {
-    const onProgress = (sign: Progress): void => {
+    const onWorkerProgress = (sign: Progress): void => {
       progress[i] = sign;
       onProgress({
         tries: progress.reduce((sum, { tries }) => sum + tries, 0),
@@ -36,7 +36,7 @@ export function searchInWorkers(
         programs: mergeFindings(progress.map(({ programs }) => programs)),
       });
     };
-    worker.run('faultSearch', { ...input, first: input.first + i, every: workers.length }, onProgress).then(
+    worker.run('faultSearch', { ...input, first: input.first + i, every: workers.length }, onWorkerProgress).then(
       (found) => end(found, ''),
       (error: unknown) => end(null, jobFailureMessage(error)),
     );

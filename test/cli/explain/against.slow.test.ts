@@ -1,9 +1,9 @@
-import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { explainJson, type BuildComparisonJson } from '../../../src/cli/explain/explain-json.ts';
 import { zablab } from '../../support/command-line.ts';
 import { buildWith } from '../../support/edited-build.ts';
+import { runNode } from '../../support/node-process.ts';
 
 async function compared(scenario: string, folder: string): Promise<BuildComparisonJson> {
   const { code, out, err } = await zablab(['explain', scenario, '--against', folder, '--json']);
@@ -52,7 +52,7 @@ script:
 test('a purge that deletes a needed log is a step of the explanation, and --against names its line', { tags: ['full'] }, () => {
   const { folder, file, line } = buildWith('zab/purge-task.ts', 'zxid < firstLog', 'zxid <= firstLog');
   const argv = [join(folder, 'src/cli/zablab.mjs'), 'explain', '-', '--against', '.'];
-  const { stdout, status } = spawnSync(process.execPath, argv, { input: PURGE, encoding: 'utf8' });
+  const { stdout, status } = runNode(argv, { input: PURGE });
   expect(status).toBe(0);
   expect(stdout).toMatch(/s1 purges \d+ files?\s+Recovery needs snapshot [\d.]+ and everything after it, but the purge deletes\s+log\./);
   expect(stdout).toContain(`${file}:${line}\n    - const files`);
@@ -61,7 +61,7 @@ test('a purge that deletes a needed log is a step of the explanation, and --agai
 test('explain --against finds the cause of an internal error, whichever build has it', async () => {
   const { folder, file, line } = buildWith('zab/purge-task.ts', 'purge(ctx);', 'purge();');
   const argv = [join(folder, 'src/cli/zablab.mjs'), 'explain', '-', '--against', '.', '--json'];
-  const here = explainJson.parse(JSON.parse(spawnSync(process.execPath, argv, { input: PURGE, encoding: 'utf8' }).stdout)).against;
+  const here = explainJson.parse(JSON.parse(runNode(argv, { input: PURGE }).stdout)).against;
   expect(here).toMatchObject({ crashedHere: true, crashedThere: false, here: null, changedCode: [{ file, here: [{ line }] }] });
   const { out } = await zablab(['explain', '-', '--against', folder], { stdin: PURGE });
   expect(out).toContain(`${file}:${line}`);

@@ -1,4 +1,3 @@
-import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,6 +7,7 @@ import { huntJson } from '../../../src/cli/hunt/json.ts';
 import { makeHuntPlan } from '../../../src/search/strategies/strategy.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
+import { runNode, startNode } from '../../support/node-process.ts';
 
 /** Writes a mutation that runs `code` when a vote for s5 arrives, and returns the arguments of a hunt with it. */
 function huntWith(code: string, folder: string): string[] {
@@ -48,7 +48,7 @@ test('a hunt reports the seeds that crash, runs the others, and keeps the crashe
 test('a hunt reports an endless loop with its seed and continues', () => {
   const folder = newFolder();
   const argv = [...huntWith('for (;;);', folder), '--seeds', `${FIRST}..${SECOND - 1}`, '--jobs', '1'];
-  const { status, stdout } = spawnSync(process.execPath, [COMMAND, ...argv], { encoding: 'utf8' });
+  const { status, stdout } = runNode([COMMAND, ...argv]);
   expect(stdout).toMatch(new RegExp(`Hang: [^]*voteBeats\\s+doesn't[^]*\\n  seed ${FIRST} `));
   expect(status).toBe(1);
   expect(SECOND - FIRST).toBeGreaterThan(1);
@@ -65,7 +65,7 @@ test('SIGTERM ends a hunt whose worker thread is in an endless loop', { tags: ['
     '--jobs',
     '2',
   ];
-  const child = spawn(process.execPath, [COMMAND, ...argv], { stdio: 'ignore' });
+  const child = startNode([COMMAND, ...argv], { stdio: 'ignore' });
   while (!existsSync(mark)) await pause(50);
   child.kill('SIGTERM');
   expect(await once(child, 'exit')).toEqual([1, null]);
@@ -76,7 +76,7 @@ test('a second Ctrl-C ends a hunt with one job before its endless loop is detect
   const folder = newFolder();
   const mark = join(folder, 'looping');
   const loop = `writeFileSync(${JSON.stringify(mark)}, ''); for (;;);`;
-  const child = spawn(process.execPath, [COMMAND, ...huntWith(loop, folder), '--seeds', `${FIRST}..${FIRST + 15}`, '--jobs', '1']);
+  const child = startNode([COMMAND, ...huntWith(loop, folder), '--seeds', `${FIRST}..${FIRST + 15}`, '--jobs', '1']);
   onTestFinished(() => void child.kill('SIGKILL'));
   let out = '';
   child.stdout.on('data', (chunk) => (out += String(chunk)));

@@ -2,13 +2,13 @@
 
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { explainJson } from '../../../src/cli/explain/explain-json.ts';
 import { huntJson, type HuntJson } from '../../../src/cli/hunt/json.ts';
 import { zablab } from '../../support/command-line.ts';
 import { buildWith } from '../../support/edited-build.ts';
 import { newFolder } from '../../support/folder.ts';
+import { runNode } from '../../support/node-process.ts';
 
 const hunt = (...flags: string[]) => zablab(['hunt', ...flags, ...(flags.includes('--merge') ? [] : ['--jobs', '1'])]);
 const jsonOf = async (...flags: string[]): Promise<HuntJson> => huntJson.parse(JSON.parse((await hunt(...flags, '--json')).out));
@@ -94,11 +94,7 @@ test("an installed package's finding says that the other checkout doesn't have i
   // The copy is like an installed package, and has a bug of its own.
   const edited = buildWith('server/tree/znode.ts', 'numChildren: node.children.length', 'numChildren: node.children.length + 1').folder;
   const huntThere = (...more: string[]): string =>
-    oneLine(
-      spawnSync(process.execPath, [join(edited, 'src/cli/zablab.mjs'), 'hunt', '--runs', '1', '--jobs', '1', '--no-shrink', ...more], {
-        encoding: 'utf8',
-      }).stdout,
-    );
+    oneLine(runNode([join(edited, 'src/cli/zablab.mjs'), 'hunt', '--runs', '1', '--jobs', '1', '--no-shrink', ...more]).stdout);
   expect(huntThere('--against', '.', ...NO_WALKS, '--out', newFolder())).toMatch(
     /in \. doesn't violate I-\w+ in this run.* zablab explain \S+ --against \./,
   );

@@ -1,4 +1,3 @@
-import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,6 +11,7 @@ import { openRun } from '../../../src/simulation/run-scenario.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 import { expectTexts } from '../../support/messages.ts';
+import { runNode, startNode } from '../../support/node-process.ts';
 
 const ALONE = ['--jobs', '1'] as const;
 
@@ -248,7 +248,7 @@ test('hunt refuses to overwrite a directory that holds an earlier hunt', async (
 test('hunt saves its counterexamples on SIGTERM', async () => {
   const out = newFolder();
   const argv = ['hunt', '--preset', '3.6.2', '--budget', '10min', '--jobs', '1', '--out', out];
-  const child = spawn(process.execPath, ['src/cli/zablab.mjs', ...argv], { stdio: 'ignore' });
+  const child = startNode(['src/cli/zablab.mjs', ...argv], { stdio: 'ignore' });
   const files = (): string[] => readdirSync(out).filter((name) => name.endsWith('.yaml'));
   while (files().length < 2) await pause(50);
   child.kill('SIGTERM');
@@ -266,8 +266,7 @@ test('hunt skips and lists seeds that crash every worker thread', () => {
   `;
   const preload = ['--import', `data:text/javascript,${encodeURIComponent(deadly)}`];
   const argv = [...HUNT_SMALL, '--json', '--seeds', '1..33', '--jobs', '2'];
-  const { status, stdout, stderr } = spawnSync(process.execPath, [...preload, 'src/cli/zablab.mjs', ...argv], {
-    encoding: 'utf8',
+  const { status, stdout, stderr } = runNode([...preload, 'src/cli/zablab.mjs', ...argv], {
     input: SMALL.stdin,
   });
   expect(JSON.parse(stdout)).toMatchObject({ runs: 17, complete: false, notRun: [{ first: 17, last: 32 }] });
@@ -277,7 +276,7 @@ test('hunt skips and lists seeds that crash every worker thread', () => {
 
 test('hunt gets the same results with two worker threads as with one job', { tags: ['full'] }, async () => {
   const argv = ['hunt', '--json', '--seeds', '1..18', '--strategy', 'episodes'];
-  const { stdout } = spawnSync(process.execPath, ['src/cli/zablab.mjs', ...argv, '--jobs', '2'], { encoding: 'utf8' });
+  const { stdout } = runNode(['src/cli/zablab.mjs', ...argv, '--jobs', '2']);
   const [both, one] = [stdout, (await zablab([...argv, ...ALONE])).out].map((text) => {
     const { chunks, runs, events, coverage, canary } = huntJson.parse(JSON.parse(text));
     return { chunks: chunks.map((chunk) => ({ ...chunk, wallMs: 0, build: '' })), runs, events, coverage, canary };

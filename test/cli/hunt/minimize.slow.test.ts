@@ -1,20 +1,25 @@
 // Minimizing on threads, which only the built command has.
 
-import { execFile } from 'node:child_process';
+import { once } from 'node:events';
 import { cpSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { HuntJson } from '../../../src/cli/hunt/json.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
+import { startNode } from '../../support/node-process.ts';
 import { IS_FULL_RUN, repeats, sampleOf } from '../../support/sample.ts';
 
-function hunt(flags: readonly string[], interruptAt?: string): Promise<{ out: string; err: string }> {
-  return new Promise((resolve) => {
-    const child = execFile(process.execPath, ['src/cli/zablab.mjs', 'hunt', ...flags], (_, out, err) => resolve({ out, err }));
-    child.stderr?.on('data', (text: string) => {
-      if (interruptAt !== undefined && text.includes(interruptAt)) child.kill('SIGINT');
-    });
+async function hunt(flags: readonly string[], interruptAt?: string): Promise<{ out: string; err: string }> {
+  const child = startNode(['src/cli/zablab.mjs', 'hunt', ...flags]);
+  const printed = { out: '', err: '' };
+  child.stdout.setEncoding('utf8').on('data', (text: string) => (printed.out += text));
+  child.stderr.setEncoding('utf8').on('data', (text: string) => {
+    printed.err += text;
+    if (interruptAt !== undefined && text.includes(interruptAt)) child.kill('SIGINT');
   });
+
+  await once(child, 'close');
+  return printed;
 }
 
 const HUNTS_OF_TWO_BUGS = [

@@ -1,6 +1,5 @@
 // `zablab run` with an experiment, in the built command, because its runs need worker threads.
 
-import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -12,6 +11,7 @@ import { runJson, runsJson } from '../../../src/cli/run/run-json.ts';
 import { runExperiment } from '../../../src/index.ts';
 import { zablab, type Ran } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
+import { runNode, startNode } from '../../support/node-process.ts';
 import { sampleOf } from '../../support/sample.ts';
 
 const TEXT = readFileSync('test/kept/experiment.yaml', 'utf8');
@@ -25,7 +25,7 @@ beforeAll(() => {
 });
 
 function built(...argv: string[]): Ran {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [LAUNCHER, ...argv], { cwd: folder, encoding: 'utf8' });
+  const { status, stdout, stderr } = runNode([LAUNCHER, ...argv], { cwd: folder });
   return { code: status ?? -1, out: stdout, err: stderr };
 }
 
@@ -61,7 +61,7 @@ test("a folder's experiments run in full, and count as one result each", () => {
 
 test('Ctrl-C prints the runs so far, spread evenly over the settings', async () => {
   for (let waitMs = 1500; ; waitMs *= 2) {
-    const child = spawn(process.execPath, [LAUNCHER, 'run', 'x.yaml', '--seeds', '1..50000', '--jobs', '1', '--json'], { cwd: folder });
+    const child = startNode([LAUNCHER, 'run', 'x.yaml', '--seeds', '1..50000', '--jobs', '1', '--json'], { cwd: folder });
     let out = '';
     child.stdout.on('data', (bytes: Buffer) => (out += bytes.toString()));
     await pause(waitMs);

@@ -1,6 +1,5 @@
 // What a CI job needs from a suite: a recipe that passes correct tests, few threads, and a report after an interruption.
 
-import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -8,6 +7,7 @@ import { expect, test } from 'vitest';
 import { blocksOf, commandsOf } from '../../manual/blocks.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
+import { runNode, startNode } from '../../support/node-process.ts';
 import { repeats } from '../../support/sample.ts';
 
 const COMMAND = resolve('src/cli/zablab.mjs');
@@ -35,7 +35,7 @@ test("the guide's recipe for CI passes the guides' correct scenarios, all on one
 
   const command = recipe.command.replace('1..20', `1..${repeats(20, 4)}`);
   const words = [...onThread("console.error('thread')"), COMMAND, ...command.split(' ').slice(2), '--jobs', '1'];
-  const { status, stdout, stderr } = spawnSync(process.execPath, words, { cwd, encoding: 'utf8' });
+  const { status, stdout, stderr } = runNode(words, { cwd });
 
   expect(correct.length).toBeGreaterThan(3);
   expect(status, stdout).toBe(0);
@@ -73,7 +73,7 @@ test("an interrupted hunt says what it's finishing, and has saved its progress b
     '--out',
     out,
   ];
-  const child = spawn(process.execPath, words);
+  const child = startNode(words);
 
   let err = '';
   child.stderr.on('data', (text) => {

@@ -1,12 +1,12 @@
 // A folder of scenarios as a team's test suite.
 
-import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { escapeXml } from '../../../src/base/xml.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
+import { runNode } from '../../support/node-process.ts';
 import { sampleOf } from '../../support/sample.ts';
 
 const FAILOVER = `clients: [alice]
@@ -29,7 +29,7 @@ function folderOf(...texts: string[]): string {
 /** An experiment's runs need the built command's worker threads. */
 function runBuilt(...words: string[]) {
   const env = { ...process.env, NO_COLOR: '1' };
-  const { status, stdout } = spawnSync(process.execPath, ['src/cli/zablab.mjs', 'run', ...words, '--jobs', '1'], { env, encoding: 'utf8' });
+  const { status, stdout } = runNode(['src/cli/zablab.mjs', 'run', ...words, '--jobs', '1'], { env });
   return { code: status, out: stdout };
 }
 

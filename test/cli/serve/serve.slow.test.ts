@@ -3,10 +3,9 @@ import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
-import { runCli } from '../../../src/cli/program.ts';
 import { bytesOfUtf8 } from '../../../src/base/bytes.ts';
 import { OPEN_ACL_UNSAFE } from '../../../src/zookeeper/server/protocol.ts';
-import { memoryTerminal, zablab, type Ran } from '../../support/command-line.ts';
+import { memoryTerminal, zablab, type Ran, runInTerminal } from '../../support/command-line.ts';
 import { tcpClient } from '../../support/tcp-client.ts';
 import { newFolder } from '../../support/folder.ts';
 import { expectAnswers, type Answered } from '../../support/messages.ts';
@@ -33,7 +32,7 @@ async function serve(...argv: string[]): Promise<Command> {
   const printed = { out: '', err: '' };
   let interrupt: () => void = () => undefined;
   const interrupted = new Promise<void>((resolve) => (interrupt = resolve));
-  const command = runCli(['serve', '--port', '0', '--control', '0', ...argv], memoryTerminal(printed, { interrupt: interrupted }));
+  const command = runInTerminal(['serve', '--port', '0', '--control', '0', ...argv], memoryTerminal(printed, { interrupt: interrupted }));
   const ended = command.then((code) => code);
   while (printed.out === '' && (await Promise.race([ended, pause(5, null)])) === null);
   return {

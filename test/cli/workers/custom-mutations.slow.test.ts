@@ -1,11 +1,11 @@
 // `--mutate ./mine.ts` replaces a rule by the user's own code.
 
-import { spawnSync } from 'node:child_process';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
+import { runNode } from '../../support/node-process.ts';
 
 const MINE = `import { better } from './better.ts';
 import type { Mutation } from 'zablab';
@@ -23,7 +23,7 @@ test("hunt's worker threads load a custom mutation file, and counterexamples nam
   // In UTF-16, as Windows PowerShell writes it.
   writeFileSync(join(folder, 'better.ts'), '\ufeffexport const better = (a: number, b: number): boolean => a > b;\n', 'utf16le');
   const command = (...argv: string[]): { status: number | null; stdout: string; stderr: string } =>
-    spawnSync(process.execPath, ['src/cli/zablab.mjs', ...argv], { encoding: 'utf8' });
+    runNode(['src/cli/zablab.mjs', ...argv]);
   const out = join(folder, 'found');
   const hunted = command('hunt', '--mutate', mine, '--strategy', 'all', '--jobs', '2', '--seeds', '1..32', '--no-shrink', '--out', out);
   expect(hunted).toMatchObject({ status: 1, stdout: expect.stringMatching(/\(I-RULE\)[^]*Cause: highest-id@[\da-f]{8}\n/) });

@@ -1,6 +1,5 @@
 // A result mustn't depend on how fast the machine is, or on whether it was suspended.
 
-import { spawn } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -17,6 +16,7 @@ import { describeBrokenRule, describeRefinementFailures } from '../../../src/sea
 import { HeapFullError, setRunGuard } from '../../../src/simulation/run-guard.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
+import { startNode } from '../../support/node-process.ts';
 
 /** To its thread, this is the same as a suspension: wall time passes, and CPU time doesn't. */
 const freeze = (ms: number) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
@@ -142,7 +142,7 @@ for n, line in enumerate(sys.stdin):
     print('{"do":"done"}', flush=True)
 `,
   );
-  const grader = spawn(process.execPath, ['src/cli/zablab.mjs', 'lab', 'grade', folder, '--step', '1', '--runs', '1', '--json']);
+  const grader = startNode(['src/cli/zablab.mjs', 'lab', 'grade', folder, '--step', '1', '--runs', '1', '--json']);
   const out = text(grader.stdout);
 
   while (!existsSync(asked) && grader.exitCode === null) await pause(20);

@@ -1,6 +1,5 @@
 // Whatever `serve --data` wrote before it ran out of memory opens again under the same limit.
 
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as pause } from 'node:timers/promises';
 import seedrandom from 'seedrandom';
@@ -9,13 +8,14 @@ import { bytesOfUtf8, type Bytes } from '../../../src/base/bytes.ts';
 import { openWireClient, sendRequest, type WireRequest } from '../../../src/cli/bench/wire-client.ts';
 import { OPEN_ACL_UNSAFE, PERMS } from '../../../src/zookeeper/server/protocol.ts';
 import { newFolder } from '../../support/folder.ts';
+import { startNode } from '../../support/node-process.ts';
 
 const HEAP_MB = 48;
 const SESSION_TIMEOUT_MS = 3_600_000;
 
 async function serve(dir: string) {
   const flags = ['serve', '-', '--port', '0', '--control-port', '0', '--fast-start', '--data', dir];
-  const child = spawn(process.execPath, [`--max-old-space-size=${HEAP_MB}`, 'src/cli/zablab.mjs', ...flags]);
+  const child = startNode([`--max-old-space-size=${HEAP_MB}`, 'src/cli/zablab.mjs', ...flags]);
   onTestFinished(() => void child.kill('SIGKILL'));
   child.stdin.end(`name: full\nensemble: { maxSessionTimeout: 1h, maxClientCnxns: 0, snapCount: 100 }\n`);
   const printed = { out: '', err: '' };

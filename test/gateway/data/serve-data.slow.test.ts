@@ -7,9 +7,8 @@ import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import { runCli } from '../../../src/cli/program.ts';
 import { OPEN_ACL_UNSAFE } from '../../../src/zookeeper/server/protocol.ts';
-import { memoryTerminal } from '../../support/command-line.ts';
+import { memoryTerminal, runInTerminal } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 import { tcpClient, type Call } from '../../support/tcp-client.ts';
 
@@ -18,7 +17,7 @@ async function serve(dir: string, ensemble = '{ servers: 3 }') {
   const interrupt = new AbortController();
   const interrupted = new Promise<void>((resolve) => interrupt.signal.addEventListener('abort', () => resolve()));
   const terminal = memoryTerminal(printed, { interrupt: interrupted, stdin: `name: data\nensemble: ${ensemble}\n` });
-  const ended = runCli(['serve', '-', '--port', '0', '--control', '0', '--fast-start', '--data', dir], terminal);
+  const ended = runInTerminal(['serve', '-', '--port', '0', '--control', '0', '--fast-start', '--data', dir], terminal);
   const stop = (): Promise<number> => (interrupt.abort(), ended);
   onTestFinished(async () => void (await stop()));
   while (printed.out === '' && (await Promise.race([ended, pause(5, null)])) === null);

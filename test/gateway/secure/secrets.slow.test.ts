@@ -3,7 +3,6 @@
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { runCli } from '../../../src/cli/program.ts';
 import { makeNameLookup } from '../../../src/ensemble/names.ts';
 import { realClients } from '../../../src/ensemble/real-clients.ts';
 import { openRun, runToEnd } from '../../../src/simulation/run-scenario.ts';
@@ -11,7 +10,7 @@ import { parseScenarioOrRecording } from '../../../src/simulation/recording-run.
 import { makeEventLog } from '../../../src/view/record/event-log.ts';
 import { clientDetails } from '../../../src/view/inspector/client-details.ts';
 import { detailRowText } from '../../../src/view/inspector/details.ts';
-import { memoryTerminal, zablab } from '../../support/command-line.ts';
+import { memoryTerminal, zablab, runInTerminal } from '../../support/command-line.ts';
 import { newFolder, savedAs } from '../../support/folder.ts';
 import { expectTexts, withoutFigures } from '../../support/messages.ts';
 import {
@@ -53,7 +52,7 @@ ssl.trustStore.password other-secret
   let stop = (): void => undefined;
   const interrupt = new Promise<void>((resolve) => (stop = resolve));
   onTestFinished(stop);
-  const serving = runCli(['serve', file, `-D${JAAS}=${jaas}`, '--control', '0', ...flags], memoryTerminal(printed, { interrupt }));
+  const serving = runInTerminal(['serve', file, `-D${JAAS}=${jaas}`, '--control', '0', ...flags], memoryTerminal(printed, { interrupt }));
   const port = Number(await vi.waitUntil(() => /TLS ports (\d+)/.exec(printed.out)?.[1], 30_000));
   expect(printed.out).toContain(`at 127.0.0.1:${port} `);
   expect(await fourLetters('conf', port, alice)).toContain(`clientPort=-1\nsecureClientPort=${port}\n`);

@@ -1,7 +1,8 @@
 // One short journey through the web UI in each browser engine. The same actions must give the same run as in the others, and as in Node.
 
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { readLink } from '../../../src/cli/io/link.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
@@ -32,7 +33,26 @@ let driver: Driver;
 let host: StaticHost;
 let visits = 0;
 
+/** WebDriver doesn't report a page's errors, so the page's first script collects them. That includes those that its workers don't catch. */
+const COLLECT_ERRORS = `window.errorsSeen = [];
+addEventListener('error', ({ message }) => errorsSeen.push(message));
+addEventListener('unhandledrejection', ({ reason }) => errorsSeen.push(String(reason)));
+console.error = (...values) => errorsSeen.push(values.join(' '));
+`;
+
+function watchedPage(): string {
+  const folder = builtPage();
+  const firstScript = join(folder, 'load-failure.js');
+  writeFileSync(firstScript, COLLECT_ERRORS + readFileSync(firstScript, 'utf8'));
+  return folder;
+}
+
+async function checkErrors(): Promise<void> {
+  expect(await driver.evaluate('window.errorsSeen?.splice(0) ?? []'), 'errors in the page').toEqual([]);
+}
+
 async function open(fragment: string): Promise<void> {
+  await checkErrors();
   const search = `?visit=${++visits}`;
   await driver.open(host.address + search + fragment);
   // Otherwise, the previous page could pass for this one.
@@ -92,12 +112,12 @@ let huntInNode: ReturnType<typeof zablab> | undefined;
 for (const [name, start, tool] of ENGINES) {
   suite(name, tool, (executable) => {
     beforeAll(async () => {
-      host = await serveFolder(builtPage());
+      host = await serveFolder(watchedPage());
       driver = await start(executable);
     });
 
     afterEach(async ({ task }) => {
-      if (task.result?.state !== 'fail') return;
+      if (task.result?.state !== 'fail') return checkErrors();
       const read = async () => ({
         picture: await driver.screenshot(),
         structure: String(await driver.evaluate('document.body.innerText')),

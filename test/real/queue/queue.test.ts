@@ -1,6 +1,6 @@
 // Hunts and grading distributed over many machines. Each worker is a separate process, as it would be on its own machine.
 
-import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
+import { type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { appendFileSync, cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
@@ -10,12 +10,12 @@ import { createServer } from 'node:tls';
 import { Queue } from 'bullmq';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { gradingReportJson } from '../../../src/cli/lab/json.ts';
-import { runCli } from '../../../src/cli/program.ts';
 import { currentBuildId } from '../../../src/cli/queue/build-id.ts';
 import { runExperiment } from '../../../src/index.ts';
 import { solutionOf } from '../../lab/solutions.ts';
-import { memoryTerminal, zablab, type Ran } from '../../support/command-line.ts';
+import { memoryTerminal, zablab, type Ran, runInTerminal } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
+import { runNode, startNode } from '../../support/node-process.ts';
 import { suite } from '../../support/suites.ts';
 import { findRedis, startRedis, type RedisServer } from './redis-server.ts';
 
@@ -34,7 +34,7 @@ function interruptible(argv: readonly string[]): Interruptible {
   const printed = { out: '', err: '' };
   let [isInterrupted, isOver] = [false, false];
   const breathe = (): Promise<boolean> => Promise.resolve(isInterrupted);
-  const running = runCli(argv, { ...memoryTerminal(printed), breathe }).finally(() => (isOver = true));
+  const running = runInTerminal(argv, { ...memoryTerminal(printed), breathe }).finally(() => (isOver = true));
   const end = async (): Promise<Ran> => ({ code: await running, ...printed });
   return {
     end,
@@ -65,7 +65,7 @@ suite('redis', findRedis(), () => {
   const workers: ChildProcess[] = [];
 
   beforeAll(async () => {
-    spawnSync(process.execPath, ['src/cli/zablab.mjs', '--version']); // Rebuilds the bundle if it is out of date.
+    runNode(['src/cli/zablab.mjs', '--version']); // Rebuilds the bundle if it is out of date.
     redis = await startRedis();
   });
   afterEach(async () => {
@@ -80,7 +80,7 @@ suite('redis', findRedis(), () => {
 
   async function work(folder = '.', ...more: string[]): Promise<ChildProcess> {
     const launcher = join(folder, 'src', 'cli', 'zablab.mjs');
-    const worker = spawn(process.execPath, [launcher, 'work', redis.url, '--jobs', '1', ...more], { stdio: ['ignore', 'pipe', 'pipe'] });
+    const worker = startNode([launcher, 'work', redis.url, '--jobs', '1', ...more], { stdio: ['ignore', 'pipe', 'pipe'] });
     workers.push(worker);
     await once(worker.stdout, 'data'); // The first output says that the worker is ready.
     return worker;
@@ -152,7 +152,7 @@ suite('redis', findRedis(), () => {
       // A process of its own, because a loaded mutation stays for all later commands.
       const hunt = async (...more: string[]): Promise<unknown> => {
         const argv = ['hunt', '--mutate', mine, '--seeds', '1..64', '--no-shrink', ...more];
-        const [code] = await once(spawn(process.execPath, ['src/cli/zablab.mjs', ...argv], { stdio: 'ignore' }), 'exit');
+        const [code] = await once(startNode(['src/cli/zablab.mjs', ...argv], { stdio: 'ignore' }), 'exit');
         return code;
       };
       const bystander = await work();
@@ -195,7 +195,7 @@ suite('redis', findRedis(), () => {
   test('workers exit on --idle and on the first Ctrl-C after Redis has gone', async () => {
     const own = await startRedis();
     const start = async (...more: string[]): Promise<ChildProcess> => {
-      const worker = spawn(process.execPath, ['src/cli/zablab.mjs', 'work', own.url, '--jobs', '1', ...more]);
+      const worker = startNode(['src/cli/zablab.mjs', 'work', own.url, '--jobs', '1', ...more]);
       workers.push(worker);
       await once(worker.stdout, 'data');
       return worker;

@@ -18,6 +18,7 @@ import { reportedInvariant } from '../../../src/simulation/outcome.ts';
 import { openRun } from '../../../src/simulation/run-scenario.ts';
 import { JOB_FAILURES } from '../../text/jobs.ts';
 import { sendHeartbeats } from '../heartbeat.ts';
+import { logInternalError } from '../internal-error.ts';
 import { loadSandboxIfNeeded } from '../load-sandbox.ts';
 import { readRun } from '../read-run.ts';
 import type {
@@ -171,7 +172,7 @@ function post(message: FromJobWorker): void {
 sendHeartbeats(() => post({ type: 'busy' }));
 
 self.addEventListener('message', ({ data }: MessageEvent<ToJobWorker>) => {
-  if (data.kind === 'enough') isCanceled = true;
+  if (data.kind === 'finishEarly') isCanceled = true;
   else void doJob(data.kind, data.requested);
 });
 
@@ -183,6 +184,7 @@ async function doJob<K extends JobKind>(kind: K, requested: Jobs[K]['requested']
     const result = await JOB_HANDLERS[kind](requested, (sign) => post({ type: 'sign', sign }));
     post({ type: 'done', result });
   } catch (error) {
+    logInternalError(error);
     post({ type: 'failed', message: error instanceof InputError ? error.message : String(error) });
   }
 }

@@ -1,0 +1,19 @@
+// Runs the built command in a process of its own. As with `zablab()`, an internal error fails the test.
+
+import { spawn, spawnSync, type ChildProcessWithoutNullStreams, type SpawnOptions, type SpawnSyncOptions } from 'node:child_process';
+import { expect, onTestFinished } from 'vitest';
+import { EXIT_CODE } from '../../src/cli/io/exit-code.ts';
+
+/** Runs Node to its end. `words` are its options, the launcher, and the command's arguments. */
+export function runNode(words: readonly string[], options: SpawnSyncOptions = {}) {
+  const ran = spawnSync(process.execPath, words, { ...options, encoding: 'utf8' });
+  if (ran.status === EXIT_CODE.bug) throw new Error(`node ${words.join(' ')} had an internal error:\n${ran.stdout}${ran.stderr}`);
+  return ran;
+}
+
+/** Starts Node inside a test, and checks its exit code when that test ends. */
+export function startNode(words: readonly string[], options: SpawnOptions = {}): ChildProcessWithoutNullStreams {
+  const child = spawn(process.execPath, words, options);
+  onTestFinished(() => expect(child.exitCode, `node ${words.join(' ')} had an internal error`).not.toBe(EXIT_CODE.bug));
+  return child as ChildProcessWithoutNullStreams;
+}
