@@ -1,17 +1,16 @@
 // The process of a real server ends with the command that started it. A program that only sleeps takes the place of Java.
 
+import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { newFolder } from '../support/folder.ts';
 import { startNode } from '../support/node-process.ts';
 
+/** A zombie has ended. It keeps its pid where nothing reaps orphans, as in some containers. */
 function isAlive(pid: number): boolean {
-  try {
-    return process.kill(pid, 0);
-  } catch {
-    return false;
-  }
+  const state = spawnSync('ps', ['-o', 'stat=', '-p', String(pid)], { encoding: 'utf8' }).stdout.trim();
+  return state !== '' && !state.startsWith('Z');
 }
 
 test.for([
