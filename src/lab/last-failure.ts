@@ -1,9 +1,10 @@
 /** Decides which failure a practice grade keeps and retries, on the page and in the terminal. */
-import { isSameValue } from '../scenario/edit-yaml.ts';
 import { formatScenarioYaml } from '../scenario/format.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
+import { isSameValue } from '../scenario/yaml-text.ts';
 import { readRunKeys } from '../search/shrink/document.ts';
 import { isFileRejected, isPassed, type Item } from './first-mistake.ts';
+import type { Grade, GradedItem } from './grade.ts';
 
 export interface LastFailure {
   /** Title of the graded item that it failed. */
@@ -29,6 +30,12 @@ export function findLastFailure(marks: readonly TitledItem[]): LastFailure | nul
  */
 export function keepsLastFailure(retried: Item | null, marks: readonly Item[]): boolean {
   return retried === null ? isFileRejected(marks) : !isPassed(retried);
+}
+
+/** Returns the item of a retry's grade, or else the reason why its run couldn't be made. */
+export function readRetry({ marks: [mark], isUnrunnable, whyNotRetried }: Grade): GradedItem | string {
+  if (mark === undefined) return whyNotRetried ?? 'The lab no longer has that run.';
+  return isUnrunnable === true ? "Your program doesn't start." : mark;
 }
 
 /** Whether two items failed in the same run of the same code. */

@@ -12,8 +12,9 @@ import {
   checkedSource,
   gradeQuestion,
   makeGradedItem,
+  totalGrade,
   withUnknownFields,
-  type GradedItem,
+  type Grade,
   type GradeTask,
   type PublicScenario,
 } from './grade.ts';
@@ -26,7 +27,7 @@ import { openSubmission, type Submission } from './submission.ts';
 const FILE = 'failing-run.yaml';
 
 /**
- * Returns one item that says whether the run passes, or none if the student's file or the scenario doesn't load.
+ * Returns a grade with one item that says whether the run passes, or with the reason if the student's file or the scenario doesn't load.
  * It opens the code for itself, so that code with global state earns the same points with or without a retry.
  */
 export function retryFailure(
@@ -34,17 +35,18 @@ export function retryFailure(
   task: GradeTask,
   failure: LastFailure,
   open: (source: string, file: string) => SandboxedCode,
-): GradedItem[] {
+): Grade {
   let code: SandboxedCode | undefined;
   try {
     const source = checkedSource(task);
-    if (isApplicationLab(lab)) return withFailureSteps([retryApplication(lab, source, failure)], true);
+    if (isApplicationLab(lab)) return totalGrade(lab, withFailureSteps([retryApplication(lab, source, failure)], true), null);
 
     code = open(source, task.file);
     const submission = openSubmission(lab, source, code);
-    return withUnknownFields(withFailureSteps([retryCode(submission, failure)], true), submission);
+    const marks = withFailureSteps([retryCode(submission, failure)], true);
+    return totalGrade(lab, withUnknownFields(marks, submission), null);
   } catch (error) {
-    if (error instanceof InputError) return [];
+    if (error instanceof InputError) return { ...totalGrade(lab, [], null), whyNotRetried: error.message };
     throw error;
   } finally {
     code?.close();

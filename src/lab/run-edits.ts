@@ -1,6 +1,6 @@
 /** Turns an edit of a run's scenario into an edit of the student's file from which the lab made that scenario. */
-import { isRecord, readPlainOrNull, valueAt } from '../scenario/yaml-text.ts';
-import { isSameValue, readListText, withEditedList, withValue } from '../scenario/edit-yaml.ts';
+import { isRecord, readPlainOrNull, valueAt, isSameValue } from '../scenario/yaml-text.ts';
+import { readListText, withEditedList, withValue } from '../scenario/edit-yaml.ts';
 
 export interface RunOrigin {
   /** The student's file, and the scenario that was made from it. */

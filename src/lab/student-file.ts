@@ -1,7 +1,7 @@
 /** A scenario's `studentFile` names the file that a student is editing, so that the scenario runs it instead of the code that it holds. */
 import { customMutationName } from '../mutations/custom-mutations.ts';
 import { collectFiles } from '../programs/files.ts';
-import { replaceEntry, setEntry } from '../scenario/edit-entry.ts';
+import { removeEntry, setEntry } from '../scenario/edit-entry.ts';
 import { listEmbedded, readProgramFiles, withProgram, type ProgramReader } from '../scenario/programs/embed.ts';
 import { codeKeyOf } from './embed-code.ts';
 import { isCodeLab } from './lab.ts';
@@ -25,7 +25,7 @@ export function nameStudentFile(text: string, path: string): string {
  * Its other lines keep their numbers.
  */
 export function withStudentSource(named: string, student: StudentSource): string {
-  const text = replaceEntry(named, ['studentFile'], '');
+  const text = removeEntry(named, ['studentFile']);
   return Object.hasOwn(readProgramFiles(text), student.name) ? withStudentProgram(text, student) : withStudentRules(text, student);
 }
 

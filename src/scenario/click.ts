@@ -1,6 +1,6 @@
 /** Clicks: actions that a person performed by hand during a run. A scenario file stores them as lines under `clicks`, beside the script. */
 import { formatDuration } from '../base/duration.ts';
-import { contentStart } from './header.ts';
+import { contentStart, FLOW_TOKEN } from './header.ts';
 
 export interface ManualAction {
   readonly after: number;
@@ -24,23 +24,62 @@ export function replaceClicksSection(text: string, clicks: readonly ManualAction
   const { before, after } = splitAroundClicks(text);
   if (clicks.length === 0) return before + after;
   const head = before === '' || before.endsWith('\n') ? before : `${before}\n`;
-  return `${head}clicks:\n${clicks.map((click) => `  - ${formatClick(click)}\n`).join('')}${after}`;
+  const lines = ['clicks:', ...clicks.map((click) => `  - ${formatClick(click)}`)];
+  return head + lines.map((line) => `${indentOfKeys(text)}${line}\n`).join('') + after;
 }
 
 /** In a flow mapping such as JSON, the clicks take the first line after the brace. */
 function withFlowClicks(entries: string, clicks: readonly ManualAction[]): string {
-  const others = entries.replace(/^\r?\n {2}clicks: \[.*\],\r?\n/, '');
+  const others = withoutFlowClicks(entries.replace(/^\r?\n {2}clicks: \[.*\],\r?\n/, ''));
   return clicks.length === 0 ? others : `\n  clicks: [${clicks.map(formatClick).join(', ')}],\n${others}`;
 }
 
-/** Splits the text around its `clicks` section, which ends before the next unindented line. */
+/** Removes the `clicks` entry from what follows a flow mapping's opening brace. */
+function withoutFlowClicks(entries: string): string {
+  let depth = 0;
+  let from: number | null = null;
+  let isKey = true;
+
+  for (const { 0: token, index } of entries.matchAll(FLOW_TOKEN)) {
+    if (token.startsWith('#')) continue;
+    if (depth === 0 && isKey && /^["']?clicks["']?$/.test(token)) from = index;
+    isKey = token === ',';
+
+    const endsEntry = depth === 0 && (token === ',' || token === '}');
+    if (endsEntry && from !== null) return entries.slice(0, from) + entries.slice(token === ',' ? index + 1 : index);
+    if (token === '[' || token === '{') depth += 1;
+    if (token === ']' || token === '}') depth -= 1;
+  }
+  return entries;
+}
+
+function indentOfKeys(text: string): string {
+  const start = contentStart(text);
+  const indent = text.slice(text.lastIndexOf('\n', start) + 1, start).replace(/^\ufeff/, '');
+  return /^ +$/.test(indent) ? indent : '';
+}
+
+/** Splits the text around its `clicks` section, which ends before the next top-level key. Without one, it splits where the document ends. */
 function splitAroundClicks(text: string): { readonly before: string; readonly after: string } {
-  const lines = text.split(/(?<=\n)/);
-  const first = lines.findIndex((line) => /^["']?clicks["']?[ \t]*:/.test(line));
-  if (first === -1) return { before: text, after: '' };
+  const indent = indentOfKeys(text);
+  const bom = text.startsWith('\ufeff') ? '\ufeff' : '';
+  const lines = text.slice(bom.length).split(/(?<=\n)/);
+
+  const first = lines.findIndex((line) => line.startsWith(indent) && /^["']?clicks["']?[ \t]*:/.test(line.slice(indent.length)));
+  if (first === -1) {
+    const end = text.search(/^\.\.\.\s*$|$(?![^])/m);
+    return { before: text.slice(0, end), after: text.slice(end) };
+  }
+
   let end = first + 1;
-  for (let i = end; i < lines.length && /^(?:[ \t-]|\r?\n|$)/.test(lines[i] ?? ''); i++) if (/\S/.test(lines[i] ?? '')) end = i + 1;
-  return { before: lines.slice(0, first).join(''), after: lines.slice(end).join('') };
+  for (let i = end; i < lines.length; i++) {
+    const line = lines[i]?.slice(indent.length) ?? '';
+    // A blank line or an unindented comment belongs to the section only if more of it follows.
+    if (line.trim() === '' || line.startsWith('#')) continue;
+    if (!/^[ \t\]-]/.test(line)) break;
+    end = i + 1;
+  }
+  return { before: bom + lines.slice(0, first).join(''), after: lines.slice(end).join('') };
 }
 
 /** Formats a click as a line of a scenario file, such as `{ at: 2.5s, after: 650, kill: s3 }`. */

@@ -1,6 +1,6 @@
 /** Changes one value in a user's YAML file, and keeps their comments and layout where it can. */
 import { isMap, isNode, isScalar, isSeq, parseDocument } from 'yaml';
-import { readPlainOrNull, valueAt, type YamlPath } from './yaml-text.ts';
+import { isSameValue, readPlainOrNull, valueAt, type YamlPath } from './yaml-text.ts';
 
 interface Span {
   readonly from: number;
@@ -11,8 +11,6 @@ interface Span {
 /** An item of a list, with the comments above it. */
 const ITEM = /(?:^(?:#.*)?\n)*^-.*\n(?:^ .*\n)*|[^]+/gm;
 const COMMENT = /(?<=^|\s)#.*\n/g;
-
-export const isSameValue = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
 
 /** Returns a list as it's written, or '' if there's none at that path. */
 export function readListText(text: string, path: YamlPath): string {

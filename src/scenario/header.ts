@@ -29,7 +29,7 @@ export function contentStart(text: string): number {
 }
 
 /** Quoted text, a comment, a bracket, or plain text. */
-const FLOW_TOKEN = /"(?:[^"\\]|\\.)*"|'[^']*'|#.*|[[\]{},:]|[^\s[\]{},:](?:[^\s[\]{},:]|[ \t]+(?=[^\s#[\]{},:]))*/g;
+export const FLOW_TOKEN = /"(?:[^"\\]|\\.)*"|'[^']*'|#.*|[[\]{},:]|[^\s[\]{},:](?:[^\s[\]{},:]|[ \t]+(?=[^\s#[\]{},:]))*/g;
 
 export function topLevelKeys(text: string): string[] {
   const start = contentStart(text);

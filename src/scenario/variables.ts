@@ -3,6 +3,7 @@
  * sees an ordinary scenario: the one with each variable's first value and the first seed. To select another, `withValues` edits the text.
  */
 import { closestMatch } from '../base/text.ts';
+import { replaceEntry } from './edit-entry.ts';
 import { inputErrorAt } from './error-with-fix.ts';
 import { InputError, unknownNameMessage, describeFoundValue } from './input-error.ts';
 import { commaListSchema } from './scalars.ts';
@@ -79,7 +80,7 @@ export function withValues(text: string, variables: readonly Variable[]): string
   const entries = variables.map(({ name, values }) => `${name}: [${values.map(quote).join(', ')}]`);
   const isBlock = /(?:^|\n)$/.test(source.slice(0, from)) && /^vary:\s*\w/.test(source.slice(from)) && breaks >= entries.length;
   const vary = isBlock ? ['vary:', ...entries].join('\n  ') : `vary: { ${entries.join(', ')} }`;
-  return source.slice(0, from) + vary + '\n'.repeat(breaks - (isBlock ? entries.length : 0)) + source.slice(to);
+  return replaceEntry(source, ['vary'], vary);
 }
 
 /** Returns the file's variables with the given ones in their place. Throws InputError for a name that the file doesn't vary. */

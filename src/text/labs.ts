@@ -23,6 +23,7 @@ export const LAB_TEXT = {
   stillFails: 'The run that failed last time still fails',
   /** An edit can shift a run's timing, so one that passes doesn't show that the mistake is gone. */
   passesNow: 'The run that failed last time passes now.',
+  notRetried: (why: string): string => `The run that failed last time can't be retried. ${why}`,
   withheld: 'Your points count once your code does better than the starter on any test.',
   allTests: (passed: number, tests: number): string => `All tests: ${passed} of ${tests} passed`,
   otherVote: (candidate: Vote, mine: Vote, answer: boolean, { server }: NameLookup): string => {

@@ -85,7 +85,9 @@ test('a damaged failure gives way to a new one, whose run is then told only once
 
 test("a syntax error keeps the last failure, and an instructor's grade ignores it", async () => {
   enterPractice();
-  expect((await grade('const')).out).toMatch(/^quorum: 0 of/);
+  const { out, err } = await grade('const');
+  expect(out).toMatch(/^quorum: 0 of/);
+  expect(err).toMatch(/^Warning: The run that failed last time can't be retried\. quorum\.ts:1/);
   expect([existsSync(KEPT_RUN), existsSync(RECORD)]).toEqual([true, true]);
 
   expect((await grade(NO_QUORUM, '--secret', 'winter')).out).not.toContain('failed last time');

@@ -56,6 +56,19 @@ test("the output says when ZooKeeper's code runs instead, and doesn't name a fil
   expect(await zablab(['run', makeLabFolder(SCRIPT, NO_QUORUM).scenario, '--bug', 'none'])).toMatchObject({ code: 0, err: '' });
 });
 
+test.for([
+  ['as JSON', '{ "name": "a", "studentFile": "../vote.ts", "script": [{ "until": "all serving", "within": "1s" }] }'],
+  ['with ./ in its path', SCRIPT.replace('../', './../')],
+])("a scenario that's written %s runs the named file", async ([, text]) => {
+  const { code, err } = await zablab(['run', makeLabFolder(text!, NO_QUORUM).scenario]);
+  expect([code, err]).toEqual([1, expect.stringMatching(/^Running your .*vote\.ts as it is now\.\n$/)]);
+});
+
+test("a run says that the scenario's own bug is off", async () => {
+  const { scenario } = makeLabFolder(`mutations: ephemerals-not-deleted\n${SCRIPT}`, CORRECT);
+  expect((await zablab(['run', scenario])).err).toContain('own bugs are off: ephemerals-not-deleted.');
+});
+
 test('the same file gives the same scenario in any encoding, and that scenario names no file', async () => {
   const windows = `\ufeff${CORRECT.replaceAll('\n', '\r\n')}`;
   const expected = await readText(makeLabFolder(SCRIPT, CORRECT).scenario);

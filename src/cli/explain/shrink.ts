@@ -9,12 +9,12 @@ import { openRun } from '../../simulation/run-scenario.ts';
 import { countSteps } from '../../search/shrink/document.ts';
 import { countedStepsText } from '../../search/shrink/document.ts';
 import { carriedCodeLines, carryCode, replayLines, type CarriedCode } from '../io/carry-code.ts';
+import { readCounterexample } from '../io/counterexample-input.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { assertWritableFile, writeOutputFile } from '../io/output.ts';
 import { printResult, type CommandResult, type OutputFlags } from '../io/printer.ts';
 import { violationSentence } from '../../simulation/failure-text.ts';
 import { formatRunSettings } from '../run/run-report.ts';
-import { readScenarioInput } from '../io/scenario-input.ts';
 import type { ShrinkJson } from './shrink-json.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { keepOriginal } from '../io/overwrite.ts';
@@ -36,7 +36,7 @@ interface ShrinkOutcome {
 }
 
 export async function shrinkCommand(named: string, flags: ShrinkFlags, terminal: Terminal): Promise<ExitCode> {
-  const input = await readScenarioInput(named, terminal);
+  const input = await readCounterexample(named, terminal);
   const { file } = input;
   if (flags.out !== undefined) assertWritableFile('--out', flags.out);
   const text = input.link === null ? input.text : linkToScenarioText(input.text, input.link);

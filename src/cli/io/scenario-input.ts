@@ -37,6 +37,8 @@ export interface ScenarioInput {
   readonly builtIn?: string;
   /** Path of the student's file, if the text has that in place of the scenario's own code. */
   readonly studentFile?: string;
+  /** The scenario's own bugs that the student's file has replaced. */
+  readonly droppedBugs?: readonly string[];
 }
 
 export const SCENARIO_BYTES_MAX = 4_000_000;
@@ -56,9 +58,13 @@ export async function readScenarioInput(named: string, terminal: Terminal): Prom
   return selectSetting(await readScenarioOrExperiment(named, terminal), null);
 }
 
-/** Reads the scenario and loads the code embedded in it. Throws InputError if it does not exist or is not text. */
-export async function readScenarioOrExperiment(named: string, terminal: Terminal): Promise<ScenarioInput> {
-  const input = await readInput(named, terminal);
+/**
+ * Reads the scenario and loads the code embedded in it. Throws InputError if it does not exist or is not text. `chooseCode` decides what a
+ * file's `studentFile` does.
+ */
+export async function readScenarioOrExperiment(named: string, terminal: Terminal, chooseCode = applyStudentFile): Promise<ScenarioInput> {
+  const read = await readInput(named, terminal);
+  const input = named === '-' || read.link !== null ? read : await chooseCode(read);
   latestInputs.set(terminal, input);
   await loadScenarioCode(input, terminal);
   await loadPrograms(input.text);
@@ -67,7 +73,7 @@ export async function readScenarioOrExperiment(named: string, terminal: Terminal
 
 async function readInput(named: string, terminal: Terminal): Promise<ScenarioInput> {
   if (named === '-') return { file: '<stdin>', text: decode(await terminal.readStdin(inputSizeLimit), '<stdin>'), link: null };
-  if (!isLink(named)) return applyStudentFile({ ...readFileOrBuiltIn(resolveHuntFolder(named)), link: null });
+  if (!isLink(named)) return { ...readFileOrBuiltIn(resolveHuntFolder(named)), link: null };
   const { link, isChanged } = await readLink(named);
   const { scenario } = link;
   if (isChanged) terminal.err('zablab: this link was truncated or edited after it was created\n');

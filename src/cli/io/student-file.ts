@@ -7,6 +7,7 @@ import { hasCode } from '../../scenario/carried-code.ts';
 import { STUDENT_FILE } from '../../scenario/document.ts';
 import { hasPrograms } from '../../scenario/programs/embed.ts';
 import { readPlainOrNull, valueAt } from '../../scenario/yaml-text.ts';
+import { parseNameList } from '../../search/shrink/document.ts';
 import type { RunFlags } from './run-options.ts';
 import type { ScenarioInput } from './scenario-input.ts';
 import type { Terminal } from './terminal.ts';
@@ -32,7 +33,10 @@ export async function applyStudentFile(input: ScenarioInput): Promise<ScenarioIn
   if (student === null) return input;
 
   const { withStudentSource } = await import('../../lab/student-file.ts');
-  return { ...input, text: withStudentSource(input.text, student), studentFile: student.path };
+  const text = withStudentSource(input.text, student);
+  const kept = listBugs(text);
+  const droppedBugs = listBugs(input.text).filter((bug) => !kept.includes(bug));
+  return { ...input, text, studentFile: student.path, droppedBugs };
 }
 
 /** Prints nothing for a scenario that names no student's file, or if a flag chooses the code. */
@@ -45,13 +49,19 @@ export function tellWhichCodeRuns(input: ScenarioInput, flags: Pick<RunFlags, 'm
   terminal.err(`${escapeControlChars(notice)}\n`);
 }
 
-function describeCode({ text, studentFile }: ScenarioInput): string | null {
-  if (studentFile !== undefined) return `Running your ${studentFile} as it is now.`;
+function describeCode({ text, studentFile, droppedBugs = [] }: ScenarioInput): string | null {
+  const dropped = droppedBugs.length === 0 ? '' : ` As in a grade, the scenario's own bugs are off: ${droppedBugs.join(', ')}.`;
+  if (studentFile !== undefined) return `Running your ${studentFile} as it is now.${dropped}`;
 
   const missing = findStudentFile(text);
   if (missing === null) return null;
   const code = hasCode(text) || hasPrograms(text) ? 'the code that is saved in the scenario' : "ZooKeeper's own code";
   return `Running ${code}, because the file that it names (${missing}) isn't there.`;
+}
+
+/** Returns the scenario's `mutations` without the hashes of users' code, which change with every edit. */
+function listBugs(text: string): string[] {
+  return parseNameList(valueAt(readPlainOrNull(text), ['mutations'])).map((name) => name.replace(/@.*/, ''));
 }
 
 /** An invalid value is left for the scenario's parser to report. */

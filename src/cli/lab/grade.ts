@@ -12,6 +12,7 @@ import { maxGradingRuns, type Grade } from '../../lab/grade.ts';
 import { submissionFileName, isBugFindingLab, isProgramLab, isSandboxedLab, starterFileName, type Lab } from '../../lab/lab.ts';
 import type { RerunFilter } from '../../lab/replicated-log/check-program.ts';
 import { LOG_LAB_STEPS } from '../../lab/replicated-log/steps.ts';
+import { readRetry } from '../../lab/last-failure.ts';
 import { findSimilarPairs } from '../../lab/similarity.ts';
 import { linkToScenario } from '../../library/export-run.ts';
 import { labOfTask, type LabTask } from '../../lab/sandbox/grade-task.ts';
@@ -45,7 +46,7 @@ import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { findPublishedCopies } from './published.ts';
 import { stepLines } from '../../explain/explanation-text.ts';
 import { isPassed } from '../../lab/first-mistake.ts';
-import { openPracticeRuns, planRetry, savePracticeRuns, type PracticeRuns } from './practice-runs.ts';
+import { openPracticeRuns, planRetry, savePracticeRuns, warnOfSkippedRetry, type PracticeRuns } from './practice-runs.ts';
 import { LOG_LAB } from '../../lab/replicated-log/log-lab.ts';
 import { recordFailedSeed } from './last-failure-record.ts';
 
@@ -310,7 +311,7 @@ async function gradeAll(
   const waiting = [...submitted];
   const work = async (): Promise<void> => {
     for (let next = waiting.shift(); next !== undefined && !isInterrupted; next = waiting.shift()) {
-      retry = await retryLastFailure(next, settings, graders);
+      retry = await retryLastFailure(next, settings, graders, terminal);
       if (retry !== null) onRetry(next.lab.id, retry);
 
       const grade = await gradeOne(next, settings, graders, (runs, most) => {
@@ -370,8 +371,13 @@ function makeTask({ lab, student, file, source, helpers }: StudentFile, settings
   };
 }
 
-/** Returns null if there's no last failure, or if it couldn't be tried. In that case, the grade says why. */
-async function retryLastFailure(submission: StudentFile, settings: Settings, graders: GraderPool): Promise<RetryJson | null> {
+/** Returns null if there's no last failure, or if it couldn't be tried. In that case, a warning says why. */
+async function retryLastFailure(
+  submission: StudentFile,
+  settings: Settings,
+  graders: GraderPool,
+  terminal: Terminal,
+): Promise<RetryJson | null> {
   const { practice } = settings;
   if (practice === null) return null;
 
@@ -380,8 +386,12 @@ async function retryLastFailure(submission: StudentFile, settings: Settings, gra
   if (plan === null) return null;
 
   const result = await graders.grade({ ...task, ...plan }, () => {});
-  const [mark] = 'grade' in result && result.grade.isUnrunnable !== true ? result.grade.marks : [];
-  return mark === undefined ? null : { file: practice.lastFailure?.file ?? null, passed: isPassed(mark), mark: await markJson(mark) };
+  const mark = 'grade' in result ? readRetry(result.grade) : result.notJudged;
+  if (typeof mark === 'string') {
+    warnOfSkippedRetry(mark, terminal);
+    return null;
+  }
+  return { file: practice.lastFailure?.file ?? null, passed: isPassed(mark), mark: await markJson(mark) };
 }
 
 async function gradeOne(

@@ -10,6 +10,7 @@ import { readScenarioWithPrograms } from '../../library/program-files.ts';
 import { STUDENT_FILE } from '../../scenario/document.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
+import { LAB_TEXT } from '../../text/labs.ts';
 import { writeOutputFile } from '../io/output.ts';
 import type { Terminal } from '../io/terminal.ts';
 import type { GradeJson, RetryJson } from './json.ts';
@@ -98,7 +99,11 @@ function readLastFailure(file: string, title: string, terminal: Terminal): Saved
     return { title, scenario, file };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    terminal.err(`Warning: the last failure can't be retried. ${escapeControlChars(error.message, '\n')}\n`);
+    warnOfSkippedRetry(error.message, terminal);
     return null;
   }
+}
+
+export function warnOfSkippedRetry(why: string, terminal: Terminal): void {
+  terminal.err(`Warning: ${escapeControlChars(LAB_TEXT.notRetried(why), '\n')}\n`);
 }

@@ -12,7 +12,8 @@ import type { Scenario } from '../../scenario/parse-scenario.ts';
 import type { RunResult } from '../../simulation/result.ts';
 import { openRun } from '../../simulation/run-scenario.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import { readRunInput } from '../io/run-input.ts';
+import { readCounterexample } from '../io/counterexample-input.ts';
+import { parseRunInput } from '../io/run-input.ts';
 import type { ExecutedRun } from './execute.ts';
 import type { ReplayJson } from './replay-json.ts';
 import { buildSessionReplayJson, formatSessionReplay } from './replay-recorded.ts';
@@ -34,7 +35,7 @@ const LEVELS = ['story', 'detail'] as const;
 
 export async function replayCommand(named: string, flags: ReplayFlags, terminal: Terminal): Promise<ExitCode> {
   const level = flags.level === undefined ? null : parseChoice(flags.level, LEVELS, '--level', 'level');
-  const { scenario, options, link, session } = await readRunInput(named, {}, terminal);
+  const { scenario, options, link, session } = parseRunInput(await readCounterexample(named, terminal), {}, terminal);
   if (session === null) checkIsCounterexample(scenario);
   const run = openRun(scenario, { ...options, traced: level === 'detail' || flags.trace !== undefined || flags.client !== undefined });
   const how = {

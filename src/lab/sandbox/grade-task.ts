@@ -1,6 +1,6 @@
 /** Grades a submission in the sandbox. The task is plain data, so that it can be sent to a worker thread. */
 import { assert } from '../../base/assert.ts';
-import { findPublicFailure, gradeSubmission, totalGrade, type Grade, type GradedItem, type GradeTask } from '../grade.ts';
+import { findPublicFailure, gradeSubmission, type Grade, type GradedItem, type GradeTask } from '../grade.ts';
 import { makeRunCache, type RunCache } from '../run-cache.ts';
 import { defineLab, type LabFiles } from '../directory/define.ts';
 import { isApplicationLab, isProgramLab, isSandboxedLab, type Lab, type ProgramLab } from '../lab.ts';
@@ -52,7 +52,7 @@ export async function gradeInSandbox(
   const known = caches.get(key) ?? makeRunCache();
   caches.set(key, known);
   const sandbox = await loadInterpreters(lab, onCall);
-  if (task.retry !== undefined && isSandboxedLab(lab)) return totalGrade(lab, retryFailure(lab, task, task.retry, sandbox.open), null);
+  if (task.retry !== undefined && isSandboxedLab(lab)) return retryFailure(lab, task, task.retry, sandbox.open);
 
   const grading = isProgramLab(lab)
     ? gradeLog(sandbox, lab, task)

@@ -6,8 +6,8 @@ import { escapeControlChars } from '../../base/text.ts';
 import { collectFiles, normalizeFileName, SCRIPT_FILE } from '../../programs/files.ts';
 import type { ProgramFiles } from '../../programs/program.ts';
 import { InputError, type SourceLocation } from '../input-error.ts';
-import { readPlainOrNull, isRecord, readYaml, valueAt, type YamlPath } from '../yaml-text.ts';
-import { replaceEntry } from '../edit-entry.ts';
+import { readPlainOrNull, isRecord, isSameValue, readYaml, valueAt, type YamlPath } from '../yaml-text.ts';
+import { removeEntry, replaceEntry } from '../edit-entry.ts';
 
 /** Reads a script file by its name relative to the scenario; null if there's none. */
 export type ProgramReader = (name: string) => string | null;
@@ -89,9 +89,12 @@ export function withAddedFile(text: string, name: string, source: string): strin
 /** Sets the `program` or `code` at a path. Every other line keeps its number, so the code goes to the end of the text, or else on a single line. */
 export function withProgram(text: string, path: YamlPath, files: ProgramFiles): string {
   const key = String(path.at(-1));
-  const json = JSON.stringify(files);
   const blocks = Object.entries(files).map(([name, source]) => `  ${name}: |\n${source.replace(/^(?=.)/gm, '    ')}`);
-  const readable = `${replaceEntry(text, path, '').trimEnd()}\n${key}:\n${blocks.join('')}`;
-  const isExact = JSON.stringify(valueAt(readPlainOrNull(readable), path)) === json;
-  return isExact ? readable : replaceEntry(text, path, `${key}: ${escapeControlChars(json)}`);
+  const inline = `${key}: ${escapeControlChars(JSON.stringify(files))}`;
+  if (path.length > 1) return replaceEntry(text, path, inline);
+
+  const rest = removeEntry(text, path);
+  const readable = `${rest.trimEnd()}\n${key}:\n${blocks.join('')}`;
+  const isExact = isSameValue(readPlainOrNull(readable), Object.assign({}, readPlainOrNull(rest), { [key]: files }));
+  return isExact ? readable : replaceEntry(text, path, inline);
 }

@@ -1,6 +1,6 @@
 /** Prepares a scenario for a sweep. */
 import type { ManualAction } from '../../scenario/click.ts';
-import { replaceEntry, setEntry } from '../../scenario/edit-entry.ts';
+import { removeEntry, setEntry } from '../../scenario/edit-entry.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario, type Scenario } from '../../scenario/parse-scenario.ts';
 import { failsRun } from '../../simulation/outcome.ts';
@@ -24,7 +24,7 @@ export function writeSweptText(own: Scenario, chosen: RunOptions, clicks: readon
     const all = clicksOf(readRunKeys(parseScenario(writeHuntedScript(own, {}, clicks), own.file)));
     text = setEntry(text, 'clicks', JSON.stringify(all));
   }
-  for (const key of ['traceHash', 'traceVersion']) if (text.includes(`\n${key}:`)) text = replaceEntry(text, [key], '');
+  for (const key of ['traceHash', 'traceVersion']) text = removeEntry(text, [key]);
   return text;
 }
 

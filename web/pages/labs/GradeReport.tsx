@@ -51,9 +51,14 @@ export function GradeReport({ lab }: Pick<Props, 'lab'>): ReactElement {
   );
 }
 
+/** A retry that still fails is among the failures instead. */
+function RetryOutcome({ grade: { retried, whyNotRetried } }: Pick<Props, 'grade'>): ReactElement | null {
+  if (whyNotRetried !== undefined) return <p>{LAB_TEXT.notRetried(whyNotRetried)}</p>;
+  return retried !== null && isPassed(retried) ? <p>✓ {LAB_TEXT.passesNow}</p> : null;
+}
+
 function Verdict({ lab, grade }: Props): ReactElement {
   const [first, second] = listShownFailures(grade);
-  const passesNow = grade.retried !== null && isPassed(grade.retried) && <p>✓ {LAB_TEXT.passesNow}</p>;
 
   // A starter begins with its types, which would hide the function that failed.
   const called = first?.mark.call?.split(' ')[0];
@@ -65,7 +70,7 @@ function Verdict({ lab, grade }: Props): ReactElement {
     return (
       <div className="failure-overview" ref={reveal}>
         <Points lab={lab} grade={grade} />
-        {passesNow}
+        <RetryOutcome grade={grade} />
       </div>
     );
 
@@ -80,7 +85,7 @@ function Verdict({ lab, grade }: Props): ReactElement {
           <Points lab={lab} grade={grade} />
           <OpenRunButton lab={lab} grade={grade} mark={mark} />
         </div>
-        {passesNow}
+        <RetryOutcome grade={grade} />
         <FailureText lab={lab} grade={grade} failure={first} />
         {/* The steps explain the mistake, while the picture shows only its result. */}
         {steps.length === 0 ? picture : <FailureSteps key={steps.length} lab={lab} source={grade.source} steps={steps} />}

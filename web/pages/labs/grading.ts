@@ -36,7 +36,7 @@ import { showPage, showPane } from '../../run/navigate.ts';
 import { embedApplication } from '../../../src/lab/application/files.ts';
 import type { RunOrigin } from '../../../src/lab/run-edits.ts';
 import { keepGraderReady, prepareNextGrader, takeGrader } from './spare-grader.ts';
-import { findLastFailure, keepsLastFailure } from '../../../src/lab/last-failure.ts';
+import { findLastFailure, keepsLastFailure, readRetry } from '../../../src/lab/last-failure.ts';
 import { readFailedSeed, readLastFailure, saveFailedSeed, saveLastFailure } from '../../store/last-failures.ts';
 
 /** Where one failing run costs all of an item's points, the page makes as many as `npm test`. */
@@ -55,6 +55,8 @@ export interface ShownGrade {
   readonly preview: GradedItem | null;
   /** The last failure's run with this program; null if there was none to try. */
   readonly retried: GradedItem | null;
+  /** Why the last failure's run couldn't be made. */
+  readonly whyNotRetried?: string;
 }
 
 interface Grading {
@@ -97,8 +99,9 @@ export async function gradeProgram(lab: LoadedLab): Promise<void> {
 
   try {
     await loaded;
-    const retried = await retryLastFailure(mine, lab, task);
-    const begun = { name: lab.name, source: task.source, marks: [], preview: null, retried };
+    const retry = await retryLastFailure(mine, lab, task);
+    const { retried } = retry;
+    const begun = { name: lab.name, source: task.source, marks: [], preview: null, ...retry };
     if (retried !== null) grading.set({ grade: begun });
 
     const preview = await mine.run('previewGrade', task);
@@ -122,16 +125,15 @@ export async function gradeProgram(lab: LoadedLab): Promise<void> {
   prepareNextGrader();
 }
 
-async function retryLastFailure(client: JobClient, lab: LoadedLab, task: LabTask): Promise<GradedItem | null> {
+async function retryLastFailure(client: JobClient, lab: LoadedLab, task: LabTask): Promise<Pick<ShownGrade, 'retried' | 'whyNotRetried'>> {
   const plan = planRetry(lab);
-  if (plan === null) return null;
+  if (plan === null) return { retried: null };
 
-  const { marks, isUnrunnable } = await client.run('grade', { ...task, ...plan });
-  const [retried] = marks;
-  if (retried === undefined || isUnrunnable === true) return null;
+  const retried = readRetry(await client.run('grade', { ...task, ...plan }));
+  if (typeof retried === 'string') return { retried: null, whyNotRetried: retried };
 
   announce(isPassed(retried) ? LAB_TEXT.passesNow : `${LAB_TEXT.stillFails}.`);
-  return retried;
+  return { retried };
 }
 
 /** Returns what to add to a task so that it makes only the last failure's run, or null if there's none. */
