@@ -3,6 +3,7 @@ import type { Measurement } from '../measurements/measure.ts';
 import type { Violation } from '../properties/catalog.ts';
 import { isDataLoss, leadingViolation } from '../properties/violation-order.ts';
 import { runToEnd, type Run } from '../simulation/run-scenario.ts';
+import { withEarlyEndWarnings } from '../simulation/warnings/early-end.ts';
 import type { RunWarning } from '../simulation/warnings/warning.ts';
 import { isNotFinal } from '../text/measurements.ts';
 import type { RunKey } from './experiment.ts';
@@ -44,8 +45,14 @@ export interface RunOutcome extends RunKey {
   readonly traceHash: string;
 }
 
+interface MeasureOptions {
+  /** Whether to warn about expectations that hold only because the run ends early. */
+  readonly looksAhead?: boolean;
+  readonly onEvent?: () => void;
+}
+
 /** Runs a scenario to its end. */
-export function measureRun(setting: number, run: Run, onEvent?: () => void): RunOutcome {
+export function measureRun(setting: number, run: Run, { looksAhead = false, onEvent }: MeasureOptions = {}): RunOutcome {
   const lines = makeLineObserver(run.scenario.lines);
   const clientRules = makeClientRuleObserver(run);
   const watches = makeWatchEventObserver(run);
@@ -56,7 +63,8 @@ export function measureRun(setting: number, run: Run, onEvent?: () => void): Run
     clientRules.onEvent();
     watches.onEvent();
   });
-  const { seed, measurements, expectations, properties, unexpected, warnings, timingCaveat, events, traceHash } = result;
+  const { seed, measurements, expectations, properties, unexpected, timingCaveat, events, traceHash } = result;
+  const { warnings } = looksAhead ? withEarlyEndWarnings(run, result) : result;
   const places = new Set(run.scenario.lines.map(({ place }) => place));
   const violated = unexpected.map(({ id }) => id);
   const unmet = [...new Set(expectations.flatMap(({ ok, text }) => (ok ? [] : [text])))];

@@ -1,5 +1,5 @@
 /** `runExperiment`: runs a scenario over its settings and seeds in this thread, with the same results as `zablab run`. */
-import { countRuns, parseExperiment, runKeyAt, settingAt, type Experiment, type RunKey } from '../experiment/experiment.ts';
+import { countRuns, isOneScript, parseExperiment, runKeyAt, settingAt, type Experiment, type RunKey } from '../experiment/experiment.ts';
 import { describeWarning, listSlips } from '../experiment/findings.ts';
 import { buildResultsJson } from '../experiment/json.ts';
 import { measureRun, type RunOutcome } from '../experiment/outcome.ts';
@@ -33,11 +33,12 @@ export async function runExperiment(given: string | Scenario, options: Experimen
   const isText = typeof given === 'string';
   const experiment = readExperiment(scenario, isText ? 'runExperiment' : 'runExperiment()', options);
   const total = countRuns(experiment);
+  const looksAhead = isOneScript(experiment);
   const outcomes: RunOutcome[] = [];
   while (outcomes.length < total) {
     if (signal?.aborted === true) break;
     const key = runKeyAt(experiment, outcomes.length);
-    outcomes.push(measureRun(key.setting, openKeyedRun(experiment, key)));
+    outcomes.push(measureRun(key.setting, openKeyedRun(experiment, key), { looksAhead }));
     onProgress?.(outcomes.length, total);
     await yieldToEventLoop();
   }

@@ -4,6 +4,7 @@ import { buildRunResult } from './result.ts';
 import type { Run } from './run-scenario.ts';
 import type { ScenarioSimulation } from './scenario-checker.ts';
 import { advanceSimulation, openSimulation } from './simulation.ts';
+import { withEarlyEndWarnings } from './warnings/early-end.ts';
 import { listWarnings } from './warnings/list-warnings.ts';
 
 export interface LineResult {
@@ -29,7 +30,9 @@ export function lineResults(run: Run, eventsMax: number): LineResult[] {
   const { onEvent, progress } = makeLineObserver(run.scenario.lines);
   const simulation: ScenarioSimulation = openSimulation(run, onEvent);
   const isOver = advanceSimulation(simulation, { events: eventsMax }) !== 'events';
-  const expectations = isOver ? buildRunResult(run, simulation).expectations : simulation.monitor.outcome.decided;
+  const final = isOver ? withEarlyEndWarnings(run, buildRunResult(run, simulation)) : null;
+  const expectations = final?.expectations ?? simulation.monitor.outcome.decided;
+  const warnings = final?.warnings ?? listWarnings(run, simulation, false);
   const problems = new Map(expectations.flatMap(({ ok, place, found }) => (ok ? [] : [[place, found] as const])));
   const results = new Map<number, LineResult>();
   const add = (result: LineResult): void => {
@@ -44,7 +47,7 @@ export function lineResults(run: Run, eventsMax: number): LineResult[] {
     add({ line: line.place.line, at, status, reply: reply === null ? '' : describeReply(reply), problem });
   }
   for (const { place, found } of expectations) add({ ...resultAt(place.line), problem: found });
-  for (const { place, text } of listWarnings(run, simulation, isOver)) results.set(place.line, { ...resultAt(place.line), warning: text });
+  for (const { place, text } of warnings) results.set(place.line, { ...resultAt(place.line), warning: text });
   return [...results.values()];
 }
 

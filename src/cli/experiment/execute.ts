@@ -1,7 +1,7 @@
 /** Hands an experiment's runs to threads or a queue, shows the progress, and writes the CSV and the plot. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { formatCount, pluralize } from '../../base/english.ts';
-import { countRuns, runKeyAt, settingAt, type RunKey } from '../../experiment/experiment.ts';
+import { countRuns, isOneScript, runKeyAt, settingAt, type RunKey } from '../../experiment/experiment.ts';
 import { crashedOutcome, type RunOutcome } from '../../experiment/outcome.ts';
 import { formatExperimentSvg } from '../../experiment/plot/experiment-svg.ts';
 import { mainMeasurement, pickExampleRun, pickRunToBlame, summarize, type Summary } from '../../experiment/summary.ts';
@@ -63,7 +63,7 @@ async function openRunner(
 
 function makeTask({ experiment, options }: ExperimentPlan, { setting, seed }: RunKey, wanted: ExperimentTask['wanted']): ExperimentTask {
   const { text, overrides } = settingAt(experiment, setting);
-  return { setting, seed, text, file: experiment.file, options: { ...options, ...overrides }, wanted };
+  return { setting, seed, text, file: experiment.file, options: { ...options, ...overrides }, wanted, looksAhead: isOneScript(experiment) };
 }
 
 async function runAll(plan: ExperimentPlan, runner: Runner, terminal: Terminal): Promise<RunOutcome[]> {

@@ -9,6 +9,7 @@ import { buildRunResult, type RunResult } from '../../simulation/result.ts';
 import type { Run } from '../../simulation/run-scenario.ts';
 import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
 import { advanceSimulation, openSimulation } from '../../simulation/simulation.ts';
+import { withEarlyEndWarnings } from '../../simulation/warnings/early-end.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { shortTimeText } from '../../text/time.ts';
 
@@ -69,7 +70,10 @@ export async function executeRun(
   } finally {
     progress.clear();
   }
-  return { result: buildRunResult(run, simulation), simulation, isComplete, wallMs: performance.now() - start };
+
+  const plain = buildRunResult(run, simulation);
+  const result = isComplete ? withEarlyEndWarnings(run, plain) : plain;
+  return { result, simulation, isComplete, wallMs: performance.now() - start };
 }
 
 function describeFailedEvent(world: World, record: EventRecord): string {

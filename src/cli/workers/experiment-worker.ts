@@ -21,6 +21,7 @@ export interface ExperimentTask extends RunKey {
   readonly options: Pick<RunOptions, 'preset' | 'mutations' | 'untilUs' | 'check' | 'mode' | 'dataMbMax'>;
   /** What to report: the run's outcome, its requests, or the bugs that cause this violation of it. */
   readonly wanted: 'outcome' | 'latencies' | Violation;
+  readonly looksAhead: boolean;
 }
 
 export type ExperimentReport =
@@ -56,7 +57,8 @@ async function runTask(task: ExperimentTask): Promise<ExperimentReport> {
   try {
     guardHeap();
     const [scenario, options] = await readTask(task);
-    if (task.wanted === 'outcome') return { outcome: measureRun(task.setting, openRun(scenario, options)) };
+    if (task.wanted === 'outcome')
+      return { outcome: measureRun(task.setting, openRun(scenario, options), { looksAhead: task.looksAhead }) };
     if (task.wanted === 'latencies') return { latencies: recordLatencies(openRun(scenario, options)) };
     return { bugs: runToCompletion(findBlamedBugs(scenario, options, task.wanted)) };
   } catch (error) {

@@ -1,22 +1,21 @@
 /** Finds out what would have changed if the script had only waited. */
-import { own } from '../../base/parts.ts';
-import { forkEnsemble } from '../../ensemble/ensemble.ts';
-import { NO_MONITOR, openSimulation } from '../../simulation/simulation.ts';
+import { CONTINUATION_EVENTS_MAX, openContinuation } from '../../simulation/continuation.ts';
 import { runInSlices } from '../run-in-slices.ts';
 import { chainOf, type Cause, type Outlook, type Prospect } from './cause.ts';
 
 /** Longer than the longest session timeout, and than two of the leader's checks for containers. */
 const HORIZON_US = 130_000_000;
-const EVENTS_MAX = 40_000;
 
 /** Continues a copy of the run without its script, and returns how many microseconds pass until `isOver`. Null if that isn't soon. */
 export function* measureTimeUntil({ from, isOver }: Prospect): Generator<void, number | null> {
-  const later = openSimulation({ ensemble: forkEnsemble(from), monitor: NO_MONITOR });
+  const later = openContinuation(from);
   const { world } = later.ensemble;
   const { now, events } = world;
-  Object.assign(own(world.parts, world.driver), { dueAt: Infinity, watching: false });
   let hasEnded = false;
-  yield* runInSlices(later, events + EVENTS_MAX, { until: now + HORIZON_US, stops: (ensemble) => (hasEnded = isOver(ensemble)) });
+  yield* runInSlices(later, events + CONTINUATION_EVENTS_MAX, {
+    until: now + HORIZON_US,
+    stops: (ensemble) => (hasEnded = isOver(ensemble)),
+  });
   return hasEnded ? world.now - now : null;
 }
 

@@ -15,7 +15,7 @@ import { differingListsWarnings } from './member-warnings.ts';
 import { interruptedMoveWarning } from './missed-moves.ts';
 import { misreadSeed } from './misread-values.ts';
 import { isRepeat, type ArmedRule } from './script-account.ts';
-import { NO_PLACE, programWarning, type RunWarning } from './warning.ts';
+import { compareWarnings, NO_PLACE, programWarning, type RunWarning } from './warning.ts';
 import { hasOwnMutations } from '../verdict.ts';
 import { expectedViolations } from '../outcome.ts';
 import { finalPropertyReports } from '../../properties/checker.ts';
@@ -46,7 +46,7 @@ export function listWarnings(run: Run, simulation: ScenarioSimulation, isOver: b
   const failed = new Set(decided.flatMap(({ ok, place }) => (ok ? [] : place)));
   const warnings: RunWarning[] = [];
   for (const warning of found) if (!failed.has(warning.place) && !warnings.some((each) => isRepeat(each, warning))) warnings.push(warning);
-  return warnings.sort((a, b) => a.place.line - b.place.line || a.place.column - b.place.column);
+  return warnings.sort(compareWarnings);
 }
 
 /**

@@ -40,6 +40,11 @@ export function programWarning(text: string): RunWarning {
   return { kind: 'program', text, place: NO_PLACE };
 }
 
+/** Sorts warnings in the order of the file. */
+export function compareWarnings(a: RunWarning, b: RunWarning): number {
+  return a.place.line - b.place.line || a.place.column - b.place.column;
+}
+
 export function formatWarning({ text, place }: Pick<RunWarning, 'text' | 'place'>): string {
   return escapeControlChars(`Warning: ${text}${place.line === 0 ? '' : ` (${formatPlace(place)})`}`);
 }

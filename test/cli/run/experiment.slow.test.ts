@@ -53,6 +53,14 @@ test('the command beside each run repeats exactly that run', async () => {
   }
 });
 
+test('seeds share the warning about a pass that depends on the end', () => {
+  writeFileSync(join(folder, 'early.yaml'), 'script: [until: all serving, power-loss: followers]\nexpect: [leader serving]');
+  const { code, out } = built('run', 'early.yaml', '--seeds', '1..3', '--jobs', '1');
+
+  expect(code).toBe(0);
+  expect(out).toMatch(/ended early.*\n *in 3 of 3 runs/);
+});
+
 test("a folder's experiments run in full, and count as one result each", () => {
   const { code, out } = built('run', '.', '--json', '--set', 'fault=kill');
   const { runs, experiments } = runsJson.parse(JSON.parse(out));

@@ -22,7 +22,7 @@ export function checkExperiment({ text }: Jobs['experiment']['requested'], sign:
 }
 
 export function measureSetting({ text, setting, seed }: Jobs['measure']['requested'], sign: Sign): RunOutcome {
-  return measureRun(setting, openRun(parseScenario(text, FILE), { seed }), makeHeartbeat(sign));
+  return measureRun(setting, openRun(parseScenario(text, FILE), { seed }), { onEvent: makeHeartbeat(sign) });
 }
 
 export function recordSetting({ text, seed }: Jobs['latencies']['requested'], sign: Sign): LatencyData {
