@@ -110,8 +110,8 @@ beats:
     until: 10ms
   - say: >
       Epoch 3 copies the 9.
-      s1 and s3 will restart, and s3 will win with its longer log. We'll kill both as soon as s1 has the 9 on disk, before either saves the
-      epoch. That's two disks out of three.
+      s1 and s3 will restart, and s3 will win with its longer log. We'll kill both as soon as s1 has the 9 on disk, before either saves
+      currentEpoch. That's two disks out of three.
     show: [s1, s3]
     do: [{ start: 's1, s3' }, { until: s1 has synced 1.3 }, { kill: 's1, s3' }]
     ask: Could the 9 still be lost after that?

@@ -19,6 +19,7 @@ export const SAVE_TEXT = {
   acceptedEpoch: (epoch: string): string => `saves acceptedEpoch ${epoch}`,
   history: (zxid: string): string => `saves history through ${zxid}`,
   currentEpoch: (epoch: string): string => `saves currentEpoch ${epoch}`,
+  leaderEpoch: (epoch: string): string => `saves currentEpoch ${epoch} without waiting for acks`,
   write: (zxid: Zxid): string => `saves ${zxidText(zxid)}`,
 } as const;
 

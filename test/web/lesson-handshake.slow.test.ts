@@ -56,7 +56,7 @@ function* compareWithRun(session: Session, blocks: readonly HandshakeBlock[], si
     ] as const;
     for (const [kind, value] of onDisk) {
       const last = saves.findLast((text) => kind.test(text));
-      if (last?.endsWith(` ${value}`) === false) yield `${name} ${last}, but its disk has ${value}`;
+      if (last?.split(' ').includes(String(value)) === false) yield `${name} ${last}, but its disk has ${value}`;
     }
   }
 }
@@ -129,10 +129,32 @@ test('a rewind starts over', () => {
 test('the last phase never folds, and the others fold oldest first, to what they came to', () => {
   expect(listFoldable(step(17, 6).after).forRoom.map(({ label, gist }) => `${label}: ${gist.map(({ kind }) => kind).join()}`)).toEqual([
     'Election: elected',
-    'Discovery: failed,promised',
+    'Discovery: refused,promised',
     'Synchronization: established',
   ]);
   expect(listFoldable(step(18, 7).after).forRoom.map(({ label }) => label)).toEqual(['Election', 'Discovery']);
+});
+
+test('the refusal that a step asks about stays open, and the TRUNC that follows is folded away', () => {
+  const { before, after } = step(17, 6);
+  const { always, forRoom } = listFoldable(after, rowsOf(before).at(-1)!.event);
+  expect([always, forRoom].map((blocks) => blocks.map(({ label }) => label))).toEqual([
+    ['Epoch 1', 'Synchronization', 's3 joins'],
+    ['Election'],
+  ]);
+  expect(always.flatMap(({ gist }) => gist.map(printRow)).join()).not.toContain('TRUNC');
+});
+
+test('an outcome belongs to the server that it begins with, or else to the one that commits', () => {
+  const outcomes = STEPS.flatMap(({ after }) => rowsOf(after)).filter((row) => 'node' in row);
+  expect(outcomes.length).toBeGreaterThan(20);
+  expect(outcomes.filter(({ node, text }) => /s\d/.exec(text)?.[0] !== `s${node + 1}`)).toEqual([]);
+});
+
+test("only a leader's save says that it doesn't wait for acks, also when none has come", () => {
+  const saves = (lesson: 17 | 18, number: number) => print(step(lesson, number).after).filter((row) => row.includes('saves currentEpoch'));
+  expect(saves(17, 4)).toEqual(['s1: saves currentEpoch 3', 's3: saves currentEpoch 3 without waiting for acks']);
+  expect(saves(18, 6)).toEqual(['s2: saves currentEpoch 2 without waiting for acks']);
 });
 
 test('a learner whose leader has died says how long it may wait', () => {

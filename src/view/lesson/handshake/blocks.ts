@@ -35,7 +35,7 @@ interface Entry {
 /** A lesson under load would otherwise list every write. */
 const EXCHANGES_MAX = 12;
 
-const RESULT_KINDS: ReadonlySet<HandshakeRow['kind']> = new Set(['failed', 'promised', 'established', 'committed']);
+const RESULT_KINDS: ReadonlySet<HandshakeRow['kind']> = new Set(['refused', 'failed', 'promised', 'established', 'committed']);
 
 export function handshakeBlocks(all: readonly Exchange[], source: ChartSource, since: number): HandshakeBlock[] {
   const { event: now } = source.horizon;
@@ -122,6 +122,7 @@ function summarize(rows: readonly HandshakeRow[]): HandshakeRow[] {
   const result = outcomes.findLast(({ kind }) => RESULT_KINDS.has(kind)) ?? outcomes.at(-1);
   if (result === undefined) return [];
 
-  const isSetback = (row: HandshakeRow): boolean => row.kind === 'failed' || (row.kind === 'message' && row.name === 'TRUNC');
+  const isSetback = (row: HandshakeRow): boolean =>
+    row.kind === 'refused' || row.kind === 'failed' || (row.kind === 'message' && row.name === 'TRUNC');
   return rows.filter((row) => row === result || isSetback(row));
 }

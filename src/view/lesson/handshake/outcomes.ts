@@ -8,8 +8,10 @@ import { notesOfType, type ChartSource, type Exchange } from '../../sequence/exc
 import { isHello } from '../../sequence/handshake-rows.ts';
 
 export interface OutcomeRow {
-  readonly kind: 'elected' | 'promised' | 'established' | 'committed' | 'failed' | 'left' | 'waiting';
+  readonly kind: 'elected' | 'promised' | 'established' | 'committed' | 'refused' | 'failed' | 'left' | 'waiting';
   readonly event: number;
+  /** The server that it's about. */
+  readonly node: number;
   readonly text: string;
 }
 
@@ -29,7 +31,7 @@ export function waitingRows(exchanges: readonly Exchange[], { ensemble, eventLog
 
     const leftUs = learnerDeadline(ensemble.world, node) - horizon.at;
     const text = OUTCOME_TEXT.waits(names.node(node), names.node(hello.to), leftUs);
-    return leftUs > 0 && leftUs < Infinity ? { kind: 'waiting', event: horizon.event, text } : [];
+    return leftUs > 0 && leftUs < Infinity ? { kind: 'waiting', event: horizon.event, node, text } : [];
   });
 }
 
@@ -42,27 +44,30 @@ function describeNote(exchange: Exchange, noted: NotedEvent, source: ChartSource
     case 'elected': {
       if (names.server(note.leader) !== name) return [];
       const agreed = notesOfType(exchange, 'quorum-agrees').findLast((each) => each.event <= event && each.node === node);
-      return [{ kind: 'elected', event, text: OUTCOME_TEXT.elected(name, agreed?.note.vote) }, ...failedAttempt(exchange, noted, source)];
+      return [
+        { kind: 'elected', event, node, text: OUTCOME_TEXT.elected(name, agreed?.note.vote) },
+        ...failedAttempt(exchange, noted, source),
+      ];
     }
     case 'epoch-acked':
       return note.quorum === undefined
         ? []
-        : [{ kind: 'promised', event, text: OUTCOME_TEXT.promised(name, note.quorum.map(names.server)) }];
+        : [{ kind: 'promised', event, node, text: OUTCOME_TEXT.promised(name, note.quorum.map(names.server)) }];
     case 'follower-ahead':
-      return [{ kind: 'failed', event, text: OUTCOME_TEXT.refused(name, names.server(note.sid)) }];
+      return [{ kind: 'refused', event, node, text: OUTCOME_TEXT.refused(name, names.server(note.sid)) }];
     case 'established':
-      return [{ kind: 'established', event, text: OUTCOME_TEXT.established(name, note.history) }];
+      return [{ kind: 'established', event, node, text: OUTCOME_TEXT.established(name, note.history) }];
     case 'left-role': {
       // A learner whose connection closes has nothing to explain.
       const isNews = note.role === 'LEADING' || note.limit !== undefined;
-      return isNews ? [{ kind: 'left', event, text: OUTCOME_TEXT.leaves(name, describeLeftRole(note)) }] : [];
+      return isNews ? [{ kind: 'left', event, node, text: OUTCOME_TEXT.leaves(name, describeLeftRole(note)) }] : [];
     }
     case 'broadcast': {
       const exit = notesOfType(exchange, 'committed').length === 0 ? findNextRole(noted, source) : undefined;
-      return exit === undefined ? [] : [{ kind: 'failed', event: exit.event, text: OUTCOME_TEXT.notCommitted(name, note.zxid) }];
+      return exit === undefined ? [] : [{ kind: 'failed', event: exit.event, node, text: OUTCOME_TEXT.notCommitted(name, note.zxid) }];
     }
     case 'committed':
-      return [{ kind: 'committed', event, text: OUTCOME_TEXT.committed(name, note.zxid) }];
+      return [{ kind: 'committed', event, node, text: OUTCOME_TEXT.committed(name, note.zxid) }];
     default:
       return [];
   }
@@ -77,7 +82,7 @@ function failedAttempt(exchange: Exchange, won: NotedEvent, source: ChartSource)
     ({ event, node, note }) => node === won.node && won.event < event && event < exit.event && note.quorum !== undefined,
   );
   const describe = hadPromises ? OUTCOME_TEXT.notEstablished : OUTCOME_TEXT.noPromises;
-  return [{ kind: 'failed', event: exit.event, text: describe(source.names.node(won.node)) }];
+  return [{ kind: 'failed', event: exit.event, node: won.node, text: describe(source.names.node(won.node)) }];
 }
 
 function findNextRole({ node, event }: NotedEvent, { eventLog, horizon }: ChartSource): RoleChange | undefined {

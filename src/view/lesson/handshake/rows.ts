@@ -87,9 +87,17 @@ export function saveRows(exchange: Exchange, source: ChartSource): MarkRow[] {
   }
 
   const saves = listSaves(exchange, source);
+  const isLeader = (node: number, event: number): boolean => {
+    const elected = notesOfType(exchange, 'elected').findLast((each) => each.node === node && each.event < event);
+    return elected !== undefined && source.names.server(elected.note.leader) === source.names.node(node);
+  };
   return saves
     .filter(({ kind, node }, i) => kind !== 'history' || saves.slice(i + 1).find((next) => next.node === node)?.kind !== kind)
-    .map(({ kind, event, value, node }) => ({ kind: 'save', event, text: SAVE_TEXT[kind](value), nodes: [node] }));
+    .map(({ kind, event, value, node }) => {
+      // The leader's write races with the acks, so its row would seem to follow from one.
+      const describe = kind === 'currentEpoch' && isLeader(node, event) ? SAVE_TEXT.leaderEpoch : SAVE_TEXT[kind];
+      return { kind: 'save', event, text: describe(value), nodes: [node] };
+    });
 }
 
 /** Returns the faults of single servers, and their repairs. Servers that go down or start together share a row. */

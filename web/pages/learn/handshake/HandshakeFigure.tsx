@@ -8,6 +8,7 @@ import { useSize } from '../../../browser/use-size.ts';
 import { DiskRobot, serverCaption } from '../../../robots/ServerRobot.tsx';
 import type { StepFocus } from '../../../robots/visible-details.ts';
 import { useQuery } from '../../../run/use-query.ts';
+import { currentStep } from '../../../store/current-step.ts';
 import { isRunPlaying } from '../../../store/playback.ts';
 import { useStore } from '../../../store/store.ts';
 import { DIAGRAM_TEXT, HANDSHAKE_TEXT } from '../../../text/lesson-stage.ts';
@@ -45,13 +46,14 @@ export function HandshakeFigure({ servers, focus, answers, buttonOf }: Props): R
 function Blocks({ servers }: Pick<Props, 'servers'>): ReactElement {
   const since = useStore(({ lessonProgress }) => lessonProgress?.begun[0]?.event ?? 0);
   const start = useStore(({ lessonProgress, cursor }) => stepStart(lessonProgress?.begun.map(({ event }) => event) ?? [], cursor.event));
+  const isChallenge = useStore((state) => currentStep(state)?.isGoal === true);
   // A timeout draws nearer without any event.
   const restingAt = useStore((state) => (isRunPlaying(state) ? -1 : state.cursor.time));
   const blocks = useQuery('handshake', { since }, { dependsOn: String(restingAt) }) ?? [];
 
   const room = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(room);
-  const { always, forRoom } = listFoldable(blocks);
+  const { always, forRoom } = listFoldable(blocks, isChallenge ? Infinity : start);
   const content = [width, height, ...blocks.map(({ event, rows }) => `${event} ${rows.length}`)].join();
   const foldable = [...always, ...forRoom.slice(0, useFittingLevel(room, content, forRoom.length, canScroll))];
 

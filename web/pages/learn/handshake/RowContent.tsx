@@ -25,7 +25,14 @@ export function RowContent({ row, servers }: Props): ReactElement {
       </>
     );
   }
-  if (row.kind !== 'message') return <span className="handshake-outcome">{row.text}</span>;
+  if (row.kind !== 'message') {
+    const place: Record<string, string> = { '--line-x': `${100 * xOf(row.node)}cqw`, '--column': `${100 / servers.length}cqw` };
+    return (
+      <span className="handshake-outcome" style={place}>
+        {row.text}
+      </span>
+    );
+  }
 
   const { name, detail, trouble, paperName, from, arrows } = row;
   const receivers = arrows.map(({ to }) => to);
