@@ -44,7 +44,7 @@ export function areExpectationsMet({ experiment, runs }: Summary): boolean {
 /** Empty if every run ended with a leader that all running servers follow. A question about a reply is asked under the script's faults, so it's no news that they last. */
 export function describeEndStates(summary: Summary, isAboutReply: boolean): Sentence[] {
   const listOutsiders = (end: RunOutcome['end']): Outsider[] =>
-    (end?.outsiders ?? []).filter(({ why }) => !isAboutReply || why === 'synchronizing' || why === 'looking');
+    (end?.outsiders ?? []).filter(({ why }) => !isAboutReply || why === 'backoff' || why === 'synchronizing' || why === 'looking');
   const about = (isAffected: (end: NonNullable<RunOutcome['end']>) => boolean, say: (runs: RunOutcome[]) => string): Sentence[] => {
     const runs = summary.runs.filter(({ end }) => end !== null && isAffected(end));
     return runs.length === 0 ? [] : [[`${describeRuns(summary, runs)}, ${say(runs)}`]];

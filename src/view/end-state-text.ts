@@ -8,6 +8,7 @@ const REASONS = {
   'own-name': ['its DNS name doesn’t resolve', 'their DNS names don’t resolve'],
   'leader-name': ['the leader’s DNS name doesn’t resolve', 'the leader’s DNS name doesn’t resolve'],
   'full-disk': ['its disk is full', 'their disks are full'],
+  backoff: ['it’s waiting for TCP to resend', 'they’re waiting for TCP to resend'],
   synchronizing: ['it hasn’t finished synchronizing', 'they haven’t finished synchronizing'],
   looking: ['it hasn’t found the leader', 'they haven’t found the leader'],
 } as const;
@@ -17,6 +18,7 @@ const PAST_REASONS: Readonly<Record<keyof typeof REASONS, readonly [string, stri
   'own-name': ['its DNS name didn’t resolve', 'their DNS names didn’t resolve'],
   'leader-name': ['the leader’s DNS name didn’t resolve', 'the leader’s DNS name didn’t resolve'],
   'full-disk': ['its disk was full', 'their disks were full'],
+  backoff: ['it was waiting for TCP to resend', 'they were waiting for TCP to resend'],
   synchronizing: ['it hadn’t finished synchronizing', 'they hadn’t finished synchronizing'],
   looking: ['it hadn’t found the leader', 'they hadn’t found the leader'],
 };

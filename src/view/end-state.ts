@@ -5,13 +5,13 @@ import { findWorkingQuorum, isQuorumPossible, isRunning } from '../ensemble/heal
 import { currentServers, processStatus } from '../ensemble/views.ts';
 import { canResolve, canRoundTrip } from '../kernel/link-path.ts';
 import { nodeOf } from '../kernel/node-index.ts';
-import type { World } from '../kernel/world.ts';
 import type { Checker } from '../properties/checker.ts';
 import type { ApplicationRule } from '../properties/checks/application.ts';
+import { isWaitOf, listBackoffs } from './live/backoff.ts';
 
 export interface Outsider {
   readonly name: string;
-  readonly why: 'cut-off' | 'own-name' | 'leader-name' | 'full-disk' | 'synchronizing' | 'looking';
+  readonly why: 'cut-off' | 'own-name' | 'leader-name' | 'full-disk' | 'backoff' | 'synchronizing' | 'looking';
 }
 
 export interface BrokenRule extends Pick<ApplicationRule, 'kind' | 'text'> {
@@ -40,11 +40,12 @@ export function findEndState(ensemble: Ensemble, { state }: Checker): EndState {
   const outsiders = currentServers(ensemble)
     .filter((server) => !quorum.members.includes(server))
     .filter(({ node }) => isRunning(world, node) || processStatus(world, node) === 'starting')
-    .map((server) => ({ name: server.name, why: findOutsiderReason(world, server, quorum.leader) }));
+    .map((server) => ({ name: server.name, why: findOutsiderReason(ensemble, server, quorum.leader) }));
   return { leader: quorum.leader.name, isQuorumPossible: true, outsiders, brokenRules };
 }
 
-export function findOutsiderReason(world: World, { node, refs }: ServerHandle, leader: ServerHandle): Outsider['why'] {
+export function findOutsiderReason(ensemble: Ensemble, { node, refs }: ServerHandle, leader: ServerHandle): Outsider['why'] {
+  const { world } = ensemble;
   if (!canRoundTrip(world, node, leader.node)) return 'cut-off';
   if (peek(world.parts, nodeOf(world, node).disk).faults.full) return 'full-disk';
   const { state } = peek(world.parts, refs.peer);
@@ -52,5 +53,6 @@ export function findOutsiderReason(world: World, { node, refs }: ServerHandle, l
   const hasFoundLeader = isLearner && peek(world.parts, refs.learner).leader === leader.sid;
   if (!canResolve(world, node, leader.node, hasFoundLeader)) return 'leader-name';
   if (hasFoundLeader) return 'synchronizing';
-  return canResolve(world, node, node, false) ? 'looking' : 'own-name';
+  if (!canResolve(world, node, node, false)) return 'own-name';
+  return state === 'LOOKING' && listBackoffs(ensemble).some((wait) => isWaitOf(wait, node)) ? 'backoff' : 'looking';
 }

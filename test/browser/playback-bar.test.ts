@@ -78,6 +78,32 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.strip').getByText('Down s3').waitFor();
   });
 
+  test("a second click in the same place doesn't inject the fault that has slid there", async () => {
+    const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
+    const kill = button(page, 'Kill the leader');
+    const isolate = (await button(page, 'Isolate the leader').boundingBox())!;
+    const [x, y] = [isolate.x + isolate.width - 15, isolate.y + isolate.height / 2];
+    await page.mouse.click(x, y);
+    await page.locator('.fault-bar button:hover', { has: page.getByText('Kill the leader') }).waitFor();
+    await page.mouse.click(x, y);
+    // Commands run in order, so a kill would have come before this.
+    await button(page, /^Heal:/).press('Enter');
+    await button(page, /^Heal:/).waitFor({ state: 'detached' });
+    expect(await button(page, /^Start: Down/).count()).toBe(0);
+
+    await kill.click();
+    await button(page, /^Start: Down/).waitFor();
+  });
+
+  test('Skip to the result shows it, and the run plays on', async () => {
+    const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
+    await page.getByRole('button', { name: 'Play', exact: true }).click();
+    await button(page, 'Kill the leader').click();
+    await button(page, 'Skip to the result').click();
+    await page.locator('.story-list').getByText('No confirmed write was lost').first().waitFor();
+    await button(page, 'Pause').waitFor();
+  });
+
   test('an embedded timeline shows its lanes at any height', { tags: ['full'] }, async () => {
     const embedded = await open('?embed=timeline,metrics#s=failures/leader-crash&seed=1&e=650', LAPTOP);
     await embedded.locator('.lanes').waitFor();

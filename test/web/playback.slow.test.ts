@@ -4,7 +4,8 @@ import { expect, test } from 'vitest';
 import { currentCaption } from '../../web/run/playback/caption.ts';
 import { CAPTION_MIN_MS, isSlowReplay, makePacer, nextClockMove, offerCaption, passUserAction } from '../../web/run/playback/pacer.ts';
 import { INITIAL_STATE, type State } from '../../web/store/state.ts';
-import { headlineText, lossesText, partLabel } from '../../web/text/fault-result.ts';
+import { statusCaptions } from '../../web/text/captions.ts';
+import { headlineText, listRemarks, lossesText, partLabel } from '../../web/text/fault-result.ts';
 import { addClientLines, trafficLines } from '../../web/panes/ensemble/traffic.ts';
 import { resizeEnsemble } from '../../src/scenario/resize.ts';
 import { clicksOf } from '../../web/worker/branches.ts';
@@ -96,6 +97,98 @@ test('isolating the leader tells the whole sequence, and ends with a card', () =
       "alice set /alice 22 → ok (version 12)",
     ]
   `);
+});
+
+function isolateAndHeal(afterSeconds: number): Session {
+  const session = open();
+  wait(session, 3);
+  act(session, { partition: [['leader']] });
+  wait(session, afterSeconds);
+  act(session, { heal: 'all' });
+  return session;
+}
+
+test('after a late heal, the caption and the card name the wait for TCP, and Auto hurries through it', () => {
+  const session = isolateAndHeal(39);
+  const { endsAt } = stateOf(session).live.backoff!;
+  const { seconds, texts, captions } = watch(session, ({ live }) => live.backoff === null);
+  expect(texts).toEqual(['You healed the network.', expect.stringMatching(/^s3 is waiting for TCP.* It resends within 1\d\.\d s\.$/)]);
+  expect(captions[1]!.ms).toBeGreaterThan(CAPTION_MIN_MS);
+  expect(endsAt).toBeGreaterThan(62e6);
+  expect(seconds).toBeLessThan(5);
+  const card = activeBranch(session).eventLog.live.faults.results.findLast(({ at }) => at < endsAt - 1e6)!;
+  expect(listRemarks(card)).toContain('s3 was still outside the quorum, because it was waiting for TCP to resend.');
+
+  wait(session, 0.1);
+  const rejoin = activeBranch(session).eventLog.live.steps.find(({ facts, at }) => facts.kind === 'sync' && at > 42e6)!;
+  expect(Math.abs(rejoin.at - endsAt)).toBeLessThan(100_000);
+  expect(watch(session, ({ cursor }) => cursor.time > endsAt + 1e6).factors).not.toContain(6);
+});
+
+test("after an early heal, the followers' whole wait is one part of the card", () => {
+  const session = isolateAndHeal(8);
+  const { texts, factors } = watch(session, ({ live }) => live.backoff === null);
+  expect(texts[1]).toMatch(/^TCP backed off during the cut, and resends within .* s1 and s2 will give up on s3/);
+  expect(Math.max(...factors)).toBe(1);
+
+  wait(session, 10);
+  const result = stateOf(session).live.results[0]!;
+  expect(partLabel(result.parts[0]!, result)).toBe('syncLimit ran out before TCP retransmitted');
+  expect(result.parts[0]!.durationUs).toBeGreaterThan(9.5e6);
+  expect(cardOf(session)).not.toContain('TCP retransmitted');
+});
+
+/** Kills the leader, and moves to where "Skip to the result" finds its successor. */
+function killUntilEstablished(session: Session): void {
+  act(session, { kill: 'leader' });
+  while (stateOf(session).live.step?.facts.kind !== 'established') moveTo(session, { nextStep: 1 });
+}
+
+test('skipping ends at the result, but never passes a later fault', () => {
+  const session = open();
+  wait(session, 3);
+  killUntilEstablished(session);
+  const established = stateOf(session).cursor.event;
+  moveTo(session, { nextResult: true });
+  const { live, cursor } = stateOf(session);
+  expect(live.results).toMatchObject([{ event: cursor.event, elected: { name: 's2' } }]);
+
+  moveTo(session, { jumpTo: 4e6 });
+  act(session, { kill: 's1' });
+  const killed = stateOf(session).cursor.event;
+  moveTo(session, { event: established });
+  moveTo(session, { nextResult: true });
+  expect(stateOf(session).cursor.event).toBe(killed - 1);
+});
+
+test("a client that has closed its session isn't said to be reconnecting", () => {
+  const session = open();
+  wait(session, 3.3);
+  act(session, { alice: 'close' });
+  wait(session, 0.2);
+  expect(statusCaptions(stateOf(session))[0].text).toBe('s3 leads, and alice closed its session.');
+});
+
+test("on a flaky network, the card's first client reconnects when Story says so", () => {
+  const session = open();
+  wait(session, 2);
+  act(session, { network: { loss: '10%', latency: '1ms..50ms' } });
+  wait(session, 2);
+  act(session, { kill: 'leader' });
+  wait(session, 8);
+
+  const { downtime, parts } = stateOf(session).live.results.at(-1)!;
+  const back = activeBranch(session).eventLog.live.steps.find(({ sequence, index }) => sequence.topic === 'connection' && index === 2)!;
+  expect(parts.slice(-2).map(({ phase }) => phase)).toEqual(['reconnect', 'answer']);
+  expect(parts.slice(0, -1).reduce((at, { durationUs }) => at + durationUs, downtime!.from)).toBe(back.at);
+});
+
+test("a deposed leader's write isn't shown as pending", () => {
+  const session = open(LIVE.replace('servers: 3', 'servers: 5'));
+  wait(session, 3);
+  act(session, { partition: [['s2', 's5', 'bob']] });
+  wait(session, 11);
+  expect(stateOf(session).stage.subject!.servers.map(({ write }) => write)).toEqual([null, null, null, null, null]);
 });
 
 test('a client leaves the caption as soon as it has reconnected', () => {

@@ -4,6 +4,7 @@ import { describeLeftRole } from '../../src/text/narration/left-role.ts';
 import { timeSpanText, tenthsText } from '../../src/text/time.ts';
 import type { Cursor } from '../../src/view/frame.ts';
 import type { InvariantSummary } from '../../src/view/invariants/summary.ts';
+import type { Backoff } from '../../src/view/live/backoff.ts';
 import type { AbsentServer, Condition, Favorite } from '../../src/view/live/status.ts';
 import type { VoteSwitch } from '../../src/view/live/steps.ts';
 import type { LiveViewModel } from '../../src/view/live/view-model.ts';
@@ -62,6 +63,7 @@ export function statusCaptions({
   const aboutClients = (sentence: string): Caption => ({ ...captionOf(sentence), key: `${prefix}reconnecting`, isCounting: true });
   if (live.loop !== null) return [captionOf(`${live.flow === 'stuck' ? 'Writes are stuck. ' : ''}${loopText(live.loop)}`)];
   const plain = conditionText(condition, cursor.time);
+  if (live.backoff !== null) return [{ ...captionOf(backoffText(live.backoff, condition, cursor.time)), isCounting: true }];
   // Under loss, timeouts keep starting and ending, and none of them is the story.
   if (live.isLossy && live.application === null && LED_CONDITIONS.includes(condition.kind)) return [captionOf(CAPTION_TEXT.lossy)];
   const stale = live.application === null ? null : staleText(live.application);
@@ -77,6 +79,15 @@ export function statusCaptions({
     captionOf(plain),
     ...(isRecovered ? [aboutClients(`${condition.leader} leads, and every client is connected again.`)] : []),
   ];
+}
+
+/** A timeout that may run out first is the other half of the race. */
+function backoffText({ names, endsAt }: Backoff, condition: Condition, time: number): string {
+  const left = tenthsText(Math.max(0, endsAt - time));
+  if (condition.kind === 'countdown' && condition.timer === 'follower')
+    return `TCP backed off during the cut, and resends within ${left}. ${conditionText(condition, time)}`;
+
+  return `${listText(names, 'server')} ${isOrAre(names)} waiting for TCP, which backed off during the cut. It resends within ${left}.`;
 }
 
 export function loopText({ name, note }: Departure): string {
@@ -136,6 +147,11 @@ export function conditionText(condition: Condition, time: number): string {
       if (condition.favorite === null) return 'No leader has a quorum yet.';
       return `${condition.favorite.name} ${FAVORITE_WAITS[condition.favorite.awaits]}.`;
     case 'reconnecting': {
+      if (condition.haveClosed) {
+        const sessions = condition.clients.length === 1 ? 'its session' : 'their sessions';
+        return `${condition.leader} leads, and ${listText(condition.clients, 'client')} closed ${sessions}.`;
+      }
+
       // A client whose session has ended isn't trying until its next request.
       const verb = condition.clients.length === 1 ? 'has' : 'have';
       return `${condition.leader} leads, and ${listText(condition.clients, 'client')} ${verb} yet to reconnect.`;

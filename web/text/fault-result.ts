@@ -206,7 +206,9 @@ function lacksWrites(result: FaultResult): boolean {
   return impact.kind === 'interrupted' && elected !== null && writes.confirmed === 0 && longestWait === null;
 }
 
-export function partLabel({ phase }: OutagePart, { elected }: FaultResult): string {
+export function partLabel({ phase, outlastsRepair }: OutagePart, { elected }: FaultResult): string {
+  if (outlastsRepair === true) return 'syncLimit ran out before TCP retransmitted';
+
   return {
     timeout: 'The followers waited out syncLimit',
     'leader-timeout': 'The leader waited out syncLimit',
@@ -215,6 +217,7 @@ export function partLabel({ phase }: OutagePart, { elected }: FaultResult): stri
     'no-quorum': 'Too few servers were left for a quorum',
     election: elected === null ? 'The servers looked for a leader' : `The servers elected ${elected.name} and synchronized`,
     reconnect: 'The first client reconnected',
+    answer: 'The first answer arrived',
   }[phase];
 }
 

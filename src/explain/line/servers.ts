@@ -182,7 +182,7 @@ export function explainOutage(scene: Scene, node: number): Cause | null {
   const { state, serving, currentEpoch } = serverView(ensemble, node);
   const cuts = cutsAmong(scene, [node, quorum.leader.node]);
   if (state === 'LEADING' && serving) return causeOf('deposed', { server: server.name, epoch: currentEpoch }, { blames: cuts });
-  const why = findOutsiderReason(ensemble.world, server, quorum.leader);
+  const why = findOutsiderReason(ensemble, server, quorum.leader);
   const facts = { server: server.name, why };
   if (why === 'cut-off') return causeOf('outsider', facts, { blames: cuts });
   if (why === 'full-disk') return causeOf('outsider', facts, { blames: faultsOn(scene, node, ['disk']) });

@@ -61,6 +61,13 @@ export function predictDowntime(eventLog: EventLog, stall: Stall, id: number): D
   return from === Infinity ? null : { from, to: stall.to };
 }
 
+/** Returns the events after `since` in which a client connected. */
+export function listConnections({ entries }: EventLog, since: number): EventLog['entries'] {
+  return entries
+    .slice(countUpToEvent(entries, since))
+    .filter(({ notes }) => notes.some((note) => note.type === 'client-state' && note.why === 'established'));
+}
+
 /** Returns since when the actions have cost the working quorum; Infinity if it's there at `time`. A repair counts once TCP's backoff is over. */
 function findQuorumLoss(actions: readonly FaultAction[], time: number): number {
   const lastWorking = actions.findLastIndex(({ at, hasQuorum, backoffUs = 0 }) => hasQuorum && at + backoffUs <= time);
@@ -74,10 +81,9 @@ function findElectionStart({ live: { steps } }: EventLog, former: RoleChange, wi
 }
 
 /** Returns when the first client had reconnected, and had the answer to any write that was waiting for that. */
-function findFirstReturn({ entries, processes, live }: EventLog, winner: RoleChange): number {
-  const connection = entries
-    .slice(countUpToEvent(entries, winner.event))
-    .find(({ notes }) => notes.some((note) => note.type === 'client-state' && note.why === 'established'));
+function findFirstReturn(eventLog: EventLog, winner: RoleChange): number {
+  const { processes, live } = eventLog;
+  const [connection] = listConnections(eventLog, winner.event);
   if (connection === undefined) return winner.at;
 
   // A client that started later wasn't waiting for this leader.

@@ -10,6 +10,7 @@ export const EMPTY_LIVE: LiveViewModel = {
   condition: { kind: 'not-started' },
   isLeaderNew: false,
   countdowns: [],
+  backoff: null,
   clients: [],
   rejected: null,
   loop: null,

@@ -35,7 +35,8 @@ export type Condition =
   /** The servers that could form a quorum are still following a leader that can't. */
   | { readonly kind: 'unnoticed'; readonly leader: string }
   | { readonly kind: 'electing'; readonly favorite: Favorite | null }
-  | { readonly kind: 'reconnecting'; readonly leader: string; readonly clients: readonly string[] }
+  /** Clients that `haveClosed` their sessions on purpose are named only if no others are away. */
+  | { readonly kind: 'reconnecting'; readonly leader: string; readonly clients: readonly string[]; readonly haveClosed: boolean }
   | {
       readonly kind: 'working';
       readonly leader: string;
@@ -104,7 +105,12 @@ export function findCondition(
   }
   if (quorum === null) return leaderlessCondition(ensemble);
   const { leader, members } = quorum;
-  if (clients.length > 0) return { kind: 'reconnecting', leader: leader.name, clients: clients.map(({ name }) => name) };
+  if (clients.length > 0) {
+    const dropped = clients.filter(({ client }) => !peek(world.parts, client).closing);
+    const haveClosed = dropped.length === 0;
+    return { kind: 'reconnecting', leader: leader.name, clients: (haveClosed ? clients : dropped).map(({ name }) => name), haveClosed };
+  }
+
   const needed = members.filter((member) => !isQuorum(ensemble, leader, members.toSpliced(members.indexOf(member), 1)));
   const absent = absentServers(ensemble, quorum);
   const isFragile = needed.length === members.length && absent.length > 0;

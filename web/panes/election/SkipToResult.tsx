@@ -1,6 +1,6 @@
-/** Runs until a leader is established. */
+/** Skips the rest of an election. */
 import { useState, type ReactElement } from 'react';
-import { runUntilCondition } from '../../run/run-until.ts';
+import { skipToResult } from '../../run/run-until.ts';
 import { getState, useStore } from '../../store/store.ts';
 import { ELECTION_TEXT } from '../../text/election.ts';
 
@@ -8,7 +8,7 @@ export function SkipToResult(): ReactElement {
   const [failedAt, setFailedAt] = useState(-1);
   const hasFailed = useStore(({ cursor }) => cursor.event === failedAt);
   const skip = async (): Promise<void> => {
-    await runUntilCondition('all noted established', 1);
+    await skipToResult();
     const { runUntil, cursor } = getState();
     if (runUntil.problem !== '') setFailedAt(cursor.event);
   };

@@ -51,6 +51,8 @@ const STEADY_MS = 400;
 const FIGURE_MS = 5000;
 /** A wait that's longer than this in virtual time is sped up so that it plays in this much real time. */
 const WAIT_MAX_US = 20_000_000;
+/** The same for TCP's backoff, during which there's nothing to watch. */
+const BACKOFF_MAX_US = 4_000_000;
 const FACTOR_MAX = 60;
 
 export function makePacer(): Pacer {
@@ -100,7 +102,7 @@ export function leaveCourse(pacer: Pacer): void {
 
 /** With `isStill`, for reduced motion, the clock jumps instead of gliding. */
 export function nextClockMove(pacer: Pacer, view: PacedView, isStill: boolean): ClockMove {
-  const { cursor, live } = view;
+  const { live } = view;
   const { glide, now } = pacer;
   const isSlow = isSlowReplay(view);
   const paceOf = (step: Step | null): Pace => ({ factor: 0, step: step && shownAs(step, isSlow) });
@@ -128,9 +130,15 @@ export function nextClockMove(pacer: Pacer, view: PacedView, isStill: boolean): 
   }
   pacer.step = null;
   offerCaption(pacer, view, null);
-  const waitUs = live.countdowns[0]?.lengthUs ?? (live.flow === 'none' ? cursor.scriptWaitUs : 0);
-  const factor = Math.min(FACTOR_MAX, Math.max(1, Math.ceil(waitUs / WAIT_MAX_US)));
+  const factor = Math.min(FACTOR_MAX, Math.max(1, Math.ceil(neededSpeedup(view))));
   return { kind: 'run', factor, pace: { factor, step: null } };
+}
+
+/** How many times too long the present wait would be in real time. */
+function neededSpeedup({ cursor, live: { countdowns, backoff, flow } }: PacedView): number {
+  if (countdowns[0] !== undefined) return countdowns[0].lengthUs / WAIT_MAX_US;
+  if (backoff !== null) return backoff.lengthUs / BACKOFF_MAX_US;
+  return flow === 'none' ? cursor.scriptWaitUs / WAIT_MAX_US : 0;
 }
 
 /** The step whose caption is due: the one that the course has passed, or the one at which the worker stopped. */

@@ -22,6 +22,7 @@ const OUTSIDERS: Readonly<Record<Outsider['why'], string>> = {
   'leader-name': "couldn't resolve the leader's DNS name",
   'full-disk': 'had a full disk',
   synchronizing: "hadn't finished synchronizing with the leader",
+  backoff: 'was waiting for TCP to resend',
   looking: "hadn't found the leader",
 };
 
