@@ -70,7 +70,7 @@ export async function searchSeeds<S extends Pick<Simulation, 'check'>>(
   const printer = makeWarningPrinter();
   let exposure = NO_EXPOSURE;
 
-  for (const seed of typeof seeds === 'number' ? Array.from({ length: seeds }, (_, i) => i + 1) : seeds) {
+  for (const seed of listSeeds(seeds)) {
     const run = (repeated: readonly TimedFault[] | null): Promise<TestAttempt> => {
       const opened = open(seed);
       const { stage: runtime } = opened;
@@ -90,6 +90,12 @@ export async function searchSeeds<S extends Pick<Simulation, 'check'>>(
 
   const warning = unmetFaultsWarning(exposure, faults);
   if (warning !== null) printWarning({ ...warning, caller });
+}
+
+/** A string, as from an environment variable, is iterable too, but nobody means its letters. */
+function listSeeds(seeds: Seeds): Iterable<number | string> {
+  if (typeof seeds === 'string') return /^\d+$/.test(seeds) ? listSeeds(Number(seeds)) : [seeds];
+  return typeof seeds === 'number' ? Array.from({ length: seeds }, (_, i) => i + 1) : seeds;
 }
 
 /** Throws a TypeError for an unknown kind. */

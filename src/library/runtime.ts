@@ -478,11 +478,21 @@ function serializeAction({ world }: Ensemble, what: Action | ScriptLine): string
   // A drawn partition may list a client that the test doesn't have.
   const exists = (node: number): boolean => node !== world.nodes.length;
   const action = what.type === 'partition' ? { ...what, groups: what.groups.map((group) => group.filter(exists)) } : what;
+
+  // A lone server's links all lead to that client, which no line can name. An empty partition is just as harmless, and also takes one event.
+  const isOnMissingLink = world.nodes.length === 1 && farEndOf(action) === world.nodes.length;
   const line = actionToScriptLine(
-    action,
+    isOnMissingLink ? { type: 'partition', groups: [] } : action,
     world.nodes.map(({ name }) => name),
   );
   if (line === null) return null;
   const { async: _, ...said } = line;
   return JSON.stringify(said);
+}
+
+/** Returns the node at the far end of a fault on one link; undefined for other actions. */
+function farEndOf(action: Action): number | undefined {
+  if (action.type === 'cut') return action.to;
+  if (action.type === 'break') return action.b;
+  return action.type === 'message-rule' ? action.match.to : undefined;
 }

@@ -3,6 +3,8 @@
 import { expect, test } from 'vitest';
 import type { Client, forSeeds as promised, Simulation } from '../../src/library/simulate-types.d.ts';
 import { forSeeds } from '../../src/library/for-seeds.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 
 const run = forSeeds as typeof promised;
 const LOST = ['CONNECTIONLOSS', 'SESSIONEXPIRED', 'NODEEXISTS', 'NONODE'];
@@ -140,4 +142,23 @@ test.for([
 
   await expect(failed).rejects.toThrow(/^timed out[^]*Open it in the web UI/);
   expect(counts[0]).toBe(events);
+});
+
+test.for([
+  ['3', ['1', '2', '3']],
+  ['10x', ['10x']],
+] as const)('the string %s is a count or one seed', async ([seeds, expected]) => {
+  const seen = new Set<string>();
+  await run(seeds, { servers: 1, faults: [] }, async (sim) => void seen.add(String(parseScenario(sim.toScenario(), 't').document.seed)));
+  expect([...seen]).toEqual(expected);
+});
+
+test('a run with one server and no clients exports faults that can be loaded', async () => {
+  const exported = new Set<string>();
+  await run([1, 2], { servers: 1, faults: ['partition', 'disconnect', 'slow'] }, async (sim) => {
+    await sim.advance(3000);
+    exported.add(sim.toScenario());
+  });
+  expect([...exported].join()).toContain('partition:');
+  for (const text of exported) expect(runToEnd(openRun(parseScenario(text, 't'))).ok).toBe(true);
 });
