@@ -83,7 +83,8 @@ export type Effect =
   | { readonly type: 'signal'; readonly condition: string } // wakes every thread that waits for it
   | { readonly type: 'start'; readonly thread: ThreadId; readonly item: Item } // `item` is the thread's first input
   | { readonly type: 'interrupt'; readonly thread: ThreadId } // a waiting thread gets 'interrupted' at once, a busy one when it waits again
-  | { readonly type: 'exit'; readonly reason: string } // the process ends as by `kill`
+  // The process ends as by `kill`. `reason` is part of the trace's hash, so a more exact one goes in `cause`.
+  | { readonly type: 'exit'; readonly reason: ExitReason; readonly cause?: ExitReason }
   | { readonly type: 'continue'; readonly item: Item } // this thread's own next step
   | { readonly type: 'atomic'; readonly effects: readonly Effect[] }; // enqueue and signal only: a section under one lock
 
@@ -178,3 +179,19 @@ export function isReceivedPacket(input: Item | null): input is Extract<HostInput
 export function isFailure(input: Item): input is Extract<HostInput, { type: 'failed' }> {
   return input.type === 'failed';
 }
+
+/** Why a process ends by itself. Each has its sentence in text/narration/exits.ts. */
+export type ExitReason =
+  | 'stopped'
+  | 'refused-to-start'
+  | 'io-error-at-start'
+  | 'election-port'
+  | 'config-not-saved'
+  | 'snapshot-failed'
+  | 'processor-failed'
+  | 'database-not-loaded'
+  | 'hole-in-log'
+  | 'not-truncated'
+  | 'write-in-snapshot'
+  | 'quorum-packet-error'
+  | 'unmatched-txn-commit';

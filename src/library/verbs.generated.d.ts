@@ -130,7 +130,7 @@ export interface Verbs {
     readonly result?: 'ok' | ErrorCode;
     /** How many matching packets to let through first. */
     readonly skip?: number | (string & {});
-    /** How many matching packets to affect. Defaults to 1, or with `for`, to all. */
+    /** How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all. */
     readonly times?: number | (string & {});
     /** In a scenario's script, leaves out the warning if no packet ever matches. */
     readonly optional?: boolean;
@@ -163,7 +163,7 @@ export interface Verbs {
     readonly result?: 'ok' | ErrorCode;
     /** How many matching packets to let through first. */
     readonly skip?: number | (string & {});
-    /** How many matching packets to affect. Defaults to 1, or with `for`, to all. */
+    /** How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all. */
     readonly times?: number | (string & {});
     /** In a scenario's script, leaves out the warning if no packet ever matches. */
     readonly optional?: boolean;
@@ -196,7 +196,7 @@ export interface Verbs {
     readonly result?: 'ok' | ErrorCode;
     /** How many matching packets to let through first. */
     readonly skip?: number | (string & {});
-    /** How many matching packets to affect. Defaults to 1, or with `for`, to all. */
+    /** How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all. */
     readonly times?: number | (string & {});
     /** In a scenario's script, leaves out the warning if no packet ever matches. */
     readonly optional?: boolean;
@@ -229,7 +229,7 @@ export interface Verbs {
     readonly result?: 'ok' | ErrorCode;
     /** How many matching packets to let through first. */
     readonly skip?: number | (string & {});
-    /** How many matching packets to affect. Defaults to 1, or with `for`, to all. */
+    /** How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all. */
     readonly times?: number | (string & {});
     /** In a scenario's script, leaves out the warning if no packet ever matches. */
     readonly optional?: boolean;
@@ -262,7 +262,7 @@ export interface Verbs {
     readonly result?: 'ok' | ErrorCode;
     /** How many matching packets to let through first. */
     readonly skip?: number | (string & {});
-    /** How many matching packets to affect. Defaults to 1, or with `for`, to all. */
+    /** How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all. */
     readonly times?: number | (string & {});
     /** In a scenario's script, leaves out the warning if no packet ever matches. */
     readonly optional?: boolean;
@@ -295,7 +295,7 @@ export interface Verbs {
     readonly result?: 'ok' | ErrorCode;
     /** How many matching packets to let through first. */
     readonly skip?: number | (string & {});
-    /** How many matching packets to affect. Defaults to 1, or with `for`, to all. */
+    /** How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all. */
     readonly times?: number | (string & {});
     /** In a scenario's script, leaves out the warning if no packet ever matches. */
     readonly optional?: boolean;
@@ -318,7 +318,7 @@ export interface Verbs {
     readonly result?: 'ok' | ErrorCode;
     /** How many matching packets to let through first. */
     readonly skip?: number | (string & {});
-    /** How many matching packets to affect. Defaults to 1, or with `for`, to all. */
+    /** How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all. */
     readonly times?: number | (string & {});
     /** In a scenario's script, leaves out the warning if no packet ever matches. */
     readonly optional?: boolean;
@@ -333,7 +333,7 @@ export interface Verbs {
     readonly path?: string;
     /** How many matching packets to let through first. */
     readonly skip?: number | (string & {});
-    /** How many matching packets to affect. Defaults to 1, or with `for`, to all. */
+    /** How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all. */
     readonly times?: number | (string & {});
     /** In a scenario's script, leaves out the warning if no packet ever matches. */
     readonly optional?: boolean;

@@ -229,7 +229,7 @@ const ROWS: readonly Row[] = [
     'a full disk',
     'clients: [{name: alice, servers: s3}]\nexpect: [same tree on all]',
     'until: all serving, {disk: {server: s1, full: true}}, alice: create /a, wait: 3s',
-    'fatal error',
+    "s1 had exited because it couldn't",
   ],
   [
     "a program's report",

@@ -157,7 +157,7 @@ describe('effects', () => {
 
   test('exit ends the process like a kill, even with effects still pending', () => {
     const threads: Threads = {
-      T: (ctx) => ctx.effects.push({ type: 'create', file: 'f' }, { type: 'exit', reason: 'why' }, { type: 'create', file: 'g' }),
+      T: (ctx) => ctx.effects.push({ type: 'create', file: 'f' }, { type: 'exit', reason: 'stopped' }, { type: 'create', file: 'g' }),
       U: quiet,
     };
     const lab = makeLab({ A: threads });
@@ -169,7 +169,7 @@ describe('effects', () => {
   });
 
   test('exit as the first effect of a step touches nothing of the dead process', () => {
-    const lab = makeLab({ A: { T: (ctx) => ctx.effects.push({ type: 'exit', reason: 'why' }, { type: 'create', file: 'g' }) } });
+    const lab = makeLab({ A: { T: (ctx) => ctx.effects.push({ type: 'exit', reason: 'stopped' }, { type: 'create', file: 'g' }) } });
     play(lab.world, 1000);
     expect(lab.log.at(-1)).toBe('A.T go> exit');
     expect(runNext(lab.world)).toBe(false);

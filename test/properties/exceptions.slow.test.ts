@@ -23,7 +23,7 @@ function violation(id: PropertyId, text: string, { note: alter = (note) => note,
   let foundInEvent: unknown = null;
   runToEnd(run, ({ world: { record } }) => {
     const where = { event: record.id, at: record.at, node: record.node };
-    const exit = record.isExit ? [{ type: 'node-down', how: 'exit', why: '' } as const] : [];
+    const exit = record.isExit ? [{ type: 'node-down', how: 'exit', why: 'processor-failed' } as const] : [];
     checkDeadlines(checker, where);
     for (const note of [...notesOf(record), ...exit].flatMap(alter)) checkNote(checker, note, where);
     for (const { property, slot } of checker.watchers) {

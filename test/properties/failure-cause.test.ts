@@ -82,7 +82,7 @@ const reconfig = (counter: number) =>
 test.for<[kind: string, what: string, cause: Step, failure: readonly Step[]]>([
   ['lost-role', 'a follower leaves its leader', fault, [leaves(1)]],
   ['lost-role', 'a leader steps down', fault, [stepsDown]],
-  ['exit', 'a server exits', act('stop', 1), [by(1, { type: 'node-down', how: 'exit', why: '' })]],
+  ['exit', 'a server exits', act('stop', 1), [by(1, { type: 'node-down', how: 'exit', why: 'processor-failed' })]],
   ['disconnected', 'a client is disconnected', expires, [drops('eof')]],
   [
     'turned-away',
@@ -122,7 +122,7 @@ test("I-CAUSE doesn't blame a fault for a role that began after it", () => {
 
 const disk = (faults: { slow: number } | { full: true }): Step =>
   by(1, { type: 'acted', action: { type: 'disk', node: 1, faults }, applied: true, upshot: 'done' });
-const exits = by(1, { type: 'node-down', how: 'exit', why: '' });
+const exits = by(1, { type: 'node-down', how: 'exit', why: 'processor-failed' });
 const slowReply = [calls, wait(1_000_000), fails('OK')];
 const refusedWhilePaused = [act('pause', CLIENT), ...slowReply.slice(0, -1), fails('RECONFIGINPROGRESS')];
 const answered = [calls, fails('OK')];

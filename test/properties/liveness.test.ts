@@ -197,7 +197,7 @@ describe('I-LIVE', () => {
   test('is not checked when servers refuse to start and the rest have no quorum', () => {
     const run = running({ live });
     say(run, -1, calm);
-    for (const node of [0, 1]) say(run, node, { type: 'node-down', how: 'exit', why: '' });
+    for (const node of [0, 1]) say(run, node, { type: 'node-down', how: 'exit', why: 'processor-failed' });
     say(run, 0, { type: 'refused-to-start', why: 'corrupt-log', operands: [] });
     wait(run, 2_000_000);
     expect(verdictOf(run, 'I-LIVE')).toBe('not-exercised');

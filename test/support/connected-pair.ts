@@ -38,7 +38,7 @@ const PEER: Threads = {
     const link = Number(peek(ctx.parts, ctx.memory)['link'] ?? -1);
     if (input.type === 'send') ctx.effects.push({ type: 'send', link, packet: { type: String(input['name']) } });
     if (input.type === 'close') ctx.effects.push({ type: 'close', link });
-    if (input.type === 'exit') ctx.effects.push({ type: 'exit', reason: 'told' });
+    if (input.type === 'exit') ctx.effects.push({ type: 'exit', reason: 'stopped' });
   },
   'Reader?': (ctx, input) => {
     if (input.type === 'closed') ctx.thread.ending = true;

@@ -39,7 +39,10 @@ export const RESULT_FIELD = {
 
 export const PACKET_COUNT_FIELDS = {
   skip: optionalField(integerShape(0, 1_000_000), 'How many matching packets to let through first.'),
-  times: optionalField(integerShape(1, 1_000_000), 'How many matching packets to affect. Defaults to 1, or with `for`, to all.'),
+  times: optionalField(
+    integerShape(1, 1_000_000),
+    'How many matching packets to affect, counted separately for each sender, receiver, and client that you list. Defaults to 1, or with `for`, to all.',
+  ),
   optional: optionalField(BOOLEAN_SHAPE, "In a scenario's script, leaves out the warning if no packet ever matches."),
 } as const;
 

@@ -1,12 +1,13 @@
 /** What a run must remember to explain a failed line. The commits and the lost connections are those of a client's history. */
 import type { Action } from '../../actions/action.ts';
-import { notesOf, type EventNote } from '../../actions/note.ts';
+import { exitNoteOf, notesOf, type EventNote } from '../../actions/note.ts';
 import { sessionRecordOf } from '../../actions/script-memory.ts';
 import type { SessionRecord } from '../../actions/session-record.ts';
 import { forkEnsemble, type Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
 import { clientView, currentServers } from '../../ensemble/views.ts';
 import type { NoteOf, NoteType } from '../../properties/fact.ts';
+import { isExitAnnounced } from '../../text/narration/exits.ts';
 import type { CauseEvidence } from '../../view/causes/evidence.ts';
 import { makeClientActivityLog, recordClientActivity, type ClientActivityLog } from '../../view/client/activity-log.ts';
 import { countUpToEvent } from '../../view/record/binary-search.ts';
@@ -95,7 +96,10 @@ export function recordLineEvent(record: LineRecord, ensemble: Ensemble): void {
   recordClientActivity(record.activity, ensemble);
   recordRequests(record.requests, ensemble);
   const { id: event, at, node } = ensemble.world.record;
-  if (ensemble.world.record.isExit) recordExit(record, { event, at }, node);
+  // The evidence has the other exits already, from the narration.
+  const exit = exitNoteOf(ensemble.world.record);
+  if (exit !== null && isExitAnnounced(exit.why)) record.evidence.entries.push({ event, at, node, notes: [exit] });
+
   for (const note of notesOf(ensemble.world.record)) {
     if (note.type === 'client-session') record.owners.set(note.session, { node, timeoutMs: note.timeoutMs });
     else if (note.type === 'acted' && note.applied) recordSubmission(record, { event, at }, note.action);
@@ -129,14 +133,6 @@ function keepPast({ pasts }: LineRecord, ensemble: Ensemble): void {
   const isExpiry = (event: number): boolean => known.some(({ decision, givenUp }) => decision?.event === event || givenUp?.event === event);
   const kept = [...pasts.keys()].slice(FIRST_PASTS);
   pasts.delete(kept.find((event) => event !== events && !isExpiry(event)) ?? Math.min(...kept));
-}
-
-/** A process that ends by itself leaves no note. */
-function recordExit({ evidence: { entries } }: LineRecord, moment: Moment, node: number): void {
-  const isStop = (note: EventNote): boolean => note.type === 'acted' && note.action.type === 'stop' && note.action.node === node;
-  const last = entries.findLast((each) => each.notes.some((note) => isStop(note) || (note.type === 'node-up' && each.node === node)));
-  const why = last?.notes.some(isStop) === true ? 'stopped' : 'fatal-error';
-  entries.push({ ...moment, node, notes: [{ type: 'node-down', how: 'exit', why }] });
 }
 
 /** The servers in a client's connect string. */

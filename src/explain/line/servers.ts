@@ -16,6 +16,7 @@ import { cutsAmong, decisive, faultsAmong, faultsOn, isCut, stepOf, stepsWhere, 
 import { causeOf, type Cause, type Prospect } from './cause.ts';
 import { findNotes, type Scene } from './record.ts';
 import type { Stop } from './wordings/servers.ts';
+import type { ExitReason } from '../../base/step.ts';
 
 const OBSTACLE_NOTES: readonly string[] = ['refused-to-start', 'name-unresolved', 'bind-failed', 'bind-abandoned', 'epoch-refused'];
 
@@ -149,9 +150,12 @@ export function explainStopped(scene: Scene, nodes: readonly number[]): Cause | 
   // One that's starting will soon be running.
   const how = stops.find((each) => each !== null && each !== 'starting') ?? stops.find((each) => each !== null);
   if (how === undefined) return null;
-  const alike = nodes.filter((_, i) => stops[i] === how);
+  const exits = nodes.map((node) => (how === 'exited' ? findFatalExit(scene, node) : null));
+  const exit = exits[stops.indexOf(how)] ?? null;
+  const alike = nodes.filter((_, i) => stops[i] === how && exits[i] === exit);
   const kinds = how === 'exited' || how === 'refused' ? (['disk'] as const) : (['down', 'off', 'paused'] as const);
-  return causeOf('stopped', { names: alike.map(scene.names.node), how }, { blames: alike.flatMap((node) => faultsOn(scene, node, kinds)) });
+  const blames = alike.flatMap((node) => faultsOn(scene, node, kinds));
+  return causeOf('stopped', { names: alike.map(scene.names.node), how, exit }, { blames });
 }
 
 function findStop(scene: Scene, node: number): Stop | null {
@@ -166,8 +170,13 @@ function findStop(scene: Scene, node: number): Stop | null {
   if (peek(ensemble.world.parts, nodeOf(ensemble.world, node).part).process === 0) return 'unstarted';
   const refusal = findNotes(scene, 'refused-to-start', node).at(-1);
   if (refusal !== undefined && refusal.event > (findNotes(scene, 'node-up', node).at(-1)?.event ?? 0)) return 'refused';
+  return findFatalExit(scene, node) === null ? 'down' : 'exited';
+}
+
+/** Why the process last went down; null unless it exited without being asked to. */
+function findFatalExit(scene: Scene, node: number): ExitReason | null {
   const down = findNotes(scene, 'node-down', node).at(-1)?.note;
-  return down?.how === 'exit' && down.why !== 'stopped' ? 'exited' : 'down';
+  return down?.how === 'exit' && down.why !== 'stopped' ? down.why : null;
 }
 
 /** Why a server isn't working with a leader; null if it is, or if that's unknown. */

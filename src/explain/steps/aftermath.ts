@@ -3,6 +3,7 @@ import { escapeControlChars, truncateText } from '../../base/text.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
 import { isRejection } from '../../measurements/requests.ts';
 import { describeViolation, type PropertyId, type Violation } from '../../properties/catalog.ts';
+import { describeExit } from '../../text/narration/exits.ts';
 import { operationText } from '../../text/narration/operations.ts';
 import { timeSpanText } from '../../text/time.ts';
 import type { ReplayedRun } from './evidence.ts';
@@ -40,11 +41,11 @@ function serverSentences({ history, violation }: ReplayedRun, server: number, na
   const fault = notesOfType(history, 'acted').find(({ event, note }) => event > violation.event && note.action.type !== 'invoke');
   const follows = ({ node, event }: { node: number; event: number }): boolean =>
     node === server && event >= violation.event && event < (fault?.event ?? Infinity);
-  const exit = notesOfType(history, 'node-down').find((each) => follows(each) && each.note.how === 'exit');
+  const exit = history.exits.find(follows);
   const end = exit ?? notesOfType(history, 'left-role').find(follows);
   if (end === undefined) return [];
 
-  const verb = end.note.type === 'left-role' ? LEFT_ROLES[end.note.role] : 'exits';
+  const verb = end.note.type === 'left-role' ? LEFT_ROLES[end.note.role] : describeExit(end.note.why);
   const back = notesOfType(history, 'serving').find(({ node, event, note }) => node === server && event > end.event && note.serving);
   const comeback = back === undefined ? '' : `, and doesn't serve clients until ${timeSpanText(back.at - end.at)} later`;
   return [`Then ${names.node(server)} ${verb}${comeback}.`];

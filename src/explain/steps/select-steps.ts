@@ -12,6 +12,7 @@ import { causeSteps } from './cause-steps.ts';
 import { isCleared, listMissedFaults } from './cleared-faults.ts';
 import { clientSteps } from './client-steps.ts';
 import { tellFaultsAfter, withCrashAfterBug } from './crash-after-bug.ts';
+import { dropSteps } from './drop-steps.ts';
 import { electionSteps } from './election-steps.ts';
 import { gatherEvidence, unique, type ViolationEvidence, type ReplayedRun } from './evidence.ts';
 import type { Explanation, ExplanationStep } from './explanation.ts';
@@ -68,6 +69,7 @@ function explainServers(evidence: ViolationEvidence, deciding: DecisiveEvent | n
     ...causeSteps(evidence),
     ...storageSteps(evidence, buggy),
     ...faultSteps(evidence, needed, concerned),
+    ...(deciding === null ? dropSteps(evidence, concerned) : []),
   ].filter(({ event }) => event < last.event);
   const weightiest = selectCandidates([...(deciding === null ? [] : [bugStep(evidence, deciding)]), ...others]);
   const selected = [...withShortRecovery(evidence, withReconfig(evidence, weightiest, concerned)), last];

@@ -74,6 +74,7 @@ function finalWarnings(scenario: Scenario, simulation: ScenarioSimulation): RunW
     ...unfiredFaults(simulation),
     ...monitor.outcome.account.moves.flatMap((move) => interruptedMoveWarning(move) ?? []),
     ...cutShortWarnings(scenario, simulation),
+    ...[monitor.outcome.account.shortChaos ?? []].flat(),
     ...figureWarnings(scenario, withoutExplained(measurements, monitor.outcome.account.warnings)),
     ...(monitor.outcome.account.warnings.some(({ kind }) => kind === 'members') ? [] : differingListsWarnings(scenario, ensemble)),
     ...idleWarnings(scenario, measurements, monitor.outcome.account.idlePeriods, ensemble.world.now),

@@ -2,10 +2,10 @@
 import type { Action } from '../../actions/action.ts';
 import { faultEffectOf } from '../../actions/action-effect.ts';
 import { affectedNodes } from '../../actions/line.ts';
-import { notesOf, type ActionNote, type EventNote } from '../../actions/note.ts';
+import { exitNoteOf, notesOf, type ActionNote, type EventNote } from '../../actions/note.ts';
 import { joinFirstFew } from '../../base/english.ts';
 import { peek } from '../../base/parts.ts';
-import { kindOf } from '../../base/step.ts';
+import { kindOf, type ExitReason } from '../../base/step.ts';
 import { shortenMiddle } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { World } from '../../kernel/world.ts';
@@ -47,6 +47,7 @@ import { longSetWatchesWarning, newerTxnWarning, omittedServerWarning, refusedCo
 import { releaseDifferenceWarning } from './release-differences.ts';
 import { overlappingRestartWarning } from './overlapping-restarts.ts';
 import { followMoveLines, followMoves, type PendingMove } from './missed-moves.ts';
+import { isTimeoutSign, shortChaosWarning } from './short-chaos.ts';
 import { silentHostWarning } from './silent-hosts.ts';
 import { oldTimingWarning } from './old-timing.ts';
 import { followTimingGaps, NO_TIMING_GAPS, type TimingGaps } from '../timing-gaps.ts';
@@ -86,6 +87,10 @@ export interface ScriptAccount {
   newcomers: readonly Newcomer[];
   moves: readonly PendingMove[];
   timingGaps: TimingGaps;
+  /** The warning for a `chaos` line, until a timeout disproves it. */
+  shortChaos: RunWarning | null;
+  /** The servers that exited without being asked to, and haven't been started since. */
+  exits: readonly { readonly node: number; readonly reason: ExitReason }[];
 }
 
 export type ArmedRules = Pick<ScriptAccount, 'unfired'>;
@@ -132,6 +137,8 @@ export function makeScriptAccount(scenario: Scenario): ScriptAccount {
     newcomers: listNewcomers(scenario),
     moves: [],
     timingGaps: NO_TIMING_GAPS,
+    shortChaos: null,
+    exits: [],
   };
 }
 
@@ -143,6 +150,8 @@ export function updateAccount({ account, calls }: ExpectationState, scenario: Sc
   if (record.input?.type === 'packet') warn(account, longSetWatchesWarning(ensemble));
   if (record.actor === 'driver') onDriverEvent(account, scenario, ensemble);
   for (const note of notesOf(record)) {
+    if (note.type === 'node-up') account.exits = account.exits.filter(({ node }) => node !== record.node);
+    if (account.shortChaos !== null && isTimeoutSign(note)) account.shortChaos = null;
     account.idlePeriods = followIdlePeriods(account.idlePeriods, note, record.node, world.now);
     account.oversizedSessions = followOversizedSessions(account.oversizedSessions, note);
     account.timingGaps = followTimingGaps(account.timingGaps, ensemble, note);
@@ -166,6 +175,10 @@ export function updateAccount({ account, calls }: ExpectationState, scenario: Sc
       warn(account, sharedDiskWarning(scenario));
     else if (note.type === 'call-sent') warn(account, unknownPeerWarning(scenario, ensemble, note));
   }
+
+  const exit = exitNoteOf(record);
+  if (exit !== null && exit.why !== 'stopped')
+    account.exits = [...account.exits.filter(({ node }) => node !== record.node), { node: record.node, reason: exit.why }];
 }
 
 function modelGapWarning(scenario: Scenario, ensemble: Ensemble, note: EventNote): RunWarning | null {
@@ -223,6 +236,7 @@ function onDriverEvent(account: ScriptAccount, scenario: Scenario, ensemble: Ens
     if (note.type !== 'acted' || current === null) continue;
     warn(account, strandedWarning(ensemble, current.line, note.action));
     warn(account, copiedFaultWarning(world, current.line, note));
+    account.shortChaos ??= shortChaosWarning(ensemble, current.line, note.action);
     account.moves = followMoveLines(scenario, account.moves, current.line, note);
     account.current = { ...current, acted: [...current.acted, note] };
     armRule(account, world, note.action, current.line);

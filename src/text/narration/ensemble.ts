@@ -12,8 +12,9 @@ import type { MessageMatch } from '../../kernel/network-state.ts';
 import { NO_SESSION, type ClientPacket, type ServerPacket } from '../../zookeeper/server/protocol.ts';
 import { sessionHex } from '../../zookeeper/server/session-id.ts';
 import { describeHandshake, describeSaslRequest } from './authentication.ts';
+import { describeExit } from './exits.ts';
 import { operationText, describeResult } from './operations.ts';
-import { describeReasonCode, type NarrationTable } from './zab.ts';
+import { type NarrationTable } from './zab.ts';
 import { timeoutText, timeSpanText } from '../time.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { thereIsNo } from '../../base/english.ts';
@@ -30,20 +31,34 @@ function describeMessageMatch(match: MessageMatch, w: NameLookup): string {
   if (op !== undefined || path !== undefined)
     parts.push(`for ${[op === 'write' ? 'a write' : op, path].filter((each) => each !== undefined).join(' ')}`);
   if (result !== undefined) parts.push(`with the result ${result}`);
+  if (match.port !== undefined) parts.push(`on the ${match.port} port`);
   return parts.join(' ');
 }
 
 /** What the rule has the network do, such as `delay the next packet from s1`. */
-export function describeMessageRule(
-  { action, match, skip, times, lastsUs }: Extract<Action, { type: 'message-rule' }>,
-  w: NameLookup,
-): string {
-  const isEvery = lastsUs !== undefined && times === EVERY_PACKET;
-  const which = isEvery ? 'every' : 'the next';
-  if (action !== 'reset') return `${action} ${which} ${describeMessageMatch(match, w).replace(/^OP\b/, 'request')}`;
-  const packet = describeMessageMatch(match, w).replace(/^\w+/, match.packet === 'OP' ? 'request' : 'reply');
-  const counts = [...(skip === 0 ? [] : [`after letting ${skip} through`]), ...(times === 1 || isEvery ? [] : [`${times} times`])];
-  return `lose ${which} ${packet} and reset its connection${counts.length === 0 ? '' : ` (${counts.join(', ')})`}`;
+export function describeMessageRule(rule: Extract<Action, { type: 'message-rule' }>, w: NameLookup): string {
+  const { action, match } = rule;
+  const which = isForEveryPacket(rule) ? 'every' : 'the next';
+  const packet = describeMessageMatch(match, w);
+  if (action !== 'reset') return `${action} ${which} ${packet.replace(/^OP\b/, 'request')}${describeRuleAmounts(rule)}`;
+
+  const lost = packet.replace(/^\w+/, match.packet === 'OP' ? 'request' : 'reply');
+  return `lose ${which} ${lost} and reset its connection${describeRuleAmounts(rule)}`;
+}
+
+function isForEveryPacket({ times, lastsUs }: Extract<Action, { type: 'message-rule' }>): boolean {
+  return lastsUs !== undefined && times === EVERY_PACKET;
+}
+
+/** Returns a rule's `by`, `skip`, and `times` as the end of its sentence; empty if it has none. */
+export function describeRuleAmounts(rule: Extract<Action, { type: 'message-rule' }>): string {
+  const { action, delayUs, skip, times } = rule;
+  const delay = action === 'delay' ? ` by ${timeSpanText(delayUs)}` : '';
+  const counts = [
+    ...(skip === 0 ? [] : [`after letting ${skip} through`]),
+    ...(times === 1 || isForEveryPacket(rule) ? [] : [`${times} times`]),
+  ];
+  return counts.length === 0 ? delay : `${delay} (${counts.join(', ')})`;
 }
 
 function describeRuleEnd({ fault }: Extract<Action, { type: 'remove-rule' }>, w: NameLookup): string {
@@ -242,13 +257,6 @@ function defaultMissingTargetText(action: Action, missing: MissingTarget, w: Nam
     default:
       return unreachable(missing);
   }
-}
-
-export const CONFIG_NOT_SAVED = 'config-not-saved';
-
-function describeExit(why: string): string {
-  if (why === CONFIG_NOT_SAVED) return "exits because it can't save a new configuration";
-  return `exits (${describeReasonCode(why)})`;
 }
 
 function describeScriptNote({ what, text, name }: Extract<EnsembleFact, { readonly type: 'script' }>): string {

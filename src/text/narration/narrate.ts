@@ -3,10 +3,11 @@ import { escapeControlChars } from '../../base/text.ts';
 import type { Action } from '../../actions/action.ts';
 import { isCoveredByNotes } from '../../actions/catalog.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { notesOf, type EventNote } from '../../actions/note.ts';
+import { exitNoteOf, notesOf, type EventNote } from '../../actions/note.ts';
 import { CLIENT_NARRATION } from './client.ts';
 import { DISK_NARRATION } from './disk.ts';
-import { CONFIG_NOT_SAVED, ENSEMBLE_NARRATION } from './ensemble.ts';
+import { ENSEMBLE_NARRATION } from './ensemble.ts';
+import { isExitAnnounced } from './exits.ts';
 import { NETWORK_NARRATION, isKeyNetworkNote } from './network.ts';
 import { SERVER_NARRATION } from './server.ts';
 import { ZAB_NARRATION, type NarrationTable } from './zab.ts';
@@ -120,9 +121,8 @@ export function narratedNotes({ world, outside }: Ensemble, level: NarrationLeve
   const isNews = ({ type }: EventNote): boolean => type !== 'node-up' || record.node !== outside?.node;
   const notes = notesOf(record).filter((note) => isNarrated(note, level) && isNews(note));
 
-  // An exit leaves no note, and nothing before this one says that it's coming.
-  const isUnannounced = record.effect?.type === 'exit' && record.effect.reason === CONFIG_NOT_SAVED;
-  return isUnannounced ? [...notes, { type: 'node-down', how: 'exit', why: CONFIG_NOT_SAVED }] : notes;
+  const exit = exitNoteOf(record);
+  return exit === null || isExitAnnounced(exit.why) ? notes : [...notes, exit];
 }
 
 function isHeartbeat(action: Action): boolean {

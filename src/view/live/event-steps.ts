@@ -82,7 +82,8 @@ function describeScriptedFault(ensemble: Ensemble): string | null {
 export function recordKeyEventStep(eventLog: EventLog, ensemble: Ensemble, keyEvent: KeyEvent): void {
   const { live } = eventLog;
   const { event, node, txn, isStartup } = keyEvent;
-  if (live.steps.at(-1)?.event === event || hasPrograms(ensemble)) return;
+  // Programs have steps of their own, but none of those tells why a server has gone.
+  if (live.steps.at(-1)?.event === event || (hasPrograms(ensemble) && !keyEvent.notes.some(isFatalNote))) return;
   if (!keyEvent.notes.some((note) => isImportant(eventLog, ensemble, keyEvent, note))) return;
   const names = namesWithSessionOwners(ensemble);
   const who = names.node(node);
@@ -96,6 +97,11 @@ export function recordKeyEventStep(eventLog: EventLog, ensemble: Ensemble, keyEv
 
   const step = singleStep(event, { kind: 'event', sentence });
   addStep(live, ensemble, { ...step, ...placeInConnection(live, keyEvent), isQuiet: true });
+}
+
+function isFatalNote(note: EventNote): boolean {
+  if (note.type === 'node-down') return note.how === 'exit' && note.why !== 'stopped';
+  return note.type === 'refused-to-start' || note.type === 'bind-abandoned';
 }
 
 /** Says which releases' clients give up a session; null for any other note, and for Curator, which does so with every release. */

@@ -1,6 +1,6 @@
 /** Records the single moments that the timeline draws, such as truncations and dropped packets. */
 import { faultTraitsOf } from '../../actions/action-effect.ts';
-import { notesOf, type EventNote } from '../../actions/note.ts';
+import { exitNoteOf, notesOf, type EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { isServer } from '../../ensemble/views.ts';
 import { isNarrated } from '../../text/narration/narrate.ts';
@@ -43,13 +43,13 @@ export function laneHistoryUpTo({ marks, faultEvents }: LaneHistory, id: number)
 
 const NODE_DOWN_LABELS = { kill: 'Kill', 'power-loss': 'Power off', exit: 'Exit of', removed: 'Remove' } as const;
 /** A process that ends by itself, as after `stop`, leaves no note. */
-const EXIT: EventNote = { type: 'node-down', how: 'exit', why: '' };
 
 /** Records the latest event. */
 export function recordLaneHistory(history: LaneHistory, ensemble: Ensemble): void {
   const { record } = ensemble.world;
   const { id: event, at, node } = record;
-  for (const note of record.isExit ? [...notesOf(record), EXIT] : notesOf(record)) {
+  const exit = exitNoteOf(record);
+  for (const note of exit === null ? notesOf(record) : [...notesOf(record), exit]) {
     const mark = markOf(note, ensemble);
     if (mark !== null) history.marks.push({ event, at, ...mark });
     if (note.type === 'node-down') history.faultEvents.push({ event, at, node, label: NODE_DOWN_LABELS[note.how] });

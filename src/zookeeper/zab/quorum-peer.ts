@@ -4,7 +4,7 @@
  */
 import { assert } from '../../base/assert.ts';
 import { own, peek, replace } from '../../base/parts.ts';
-import { threadId, type Item } from '../../base/step.ts';
+import { type ExitReason, threadId, type Item } from '../../base/step.ts';
 import { waitToTakeRole } from './config-lock.ts';
 import type { ZabContext } from './context.ts';
 import { makeDatabase } from './database.ts';
@@ -162,6 +162,6 @@ function onRoleEnded(ctx: ZabContext): void {
   } else ctx.effects.push({ type: 'continue', item: { type: 'look' } });
 }
 
-function exit(ctx: ZabContext, reason: string): void {
+function exit(ctx: ZabContext, reason: ExitReason): void {
   ctx.effects.push({ type: 'exit', reason });
 }

@@ -1,5 +1,7 @@
 /** The causes that are about processes, quorums, and elections. */
 import { joinFirstFew, pluralize } from '../../../base/english.ts';
+import type { ExitReason } from '../../../base/step.ts';
+import { describePastExit } from '../../../text/narration/exits.ts';
 import { timeSpanText } from '../../../text/time.ts';
 import type { Outsider } from '../../../view/end-state.ts';
 import { joined, type Context, type NoFacts } from './wording.ts';
@@ -10,7 +12,7 @@ const STOPS = {
   paused: ['was paused', 'were paused'],
   unstarted: ["hadn't been started", "hadn't been started"],
   refused: ['had refused to start', 'had refused to start'],
-  exited: ['had exited after a fatal error', 'had exited after fatal errors'],
+  exited: ['had exited', 'had each exited'],
   down: ['was down', 'were down'],
 } as const;
 
@@ -27,7 +29,10 @@ const OUTSIDERS: Readonly<Record<Outsider['why'], string>> = {
 };
 
 export const SERVER_WORDINGS = {
-  stopped: (f: { names: readonly string[]; how: Stop }) => `${joinFirstFew(f.names)} ${STOPS[f.how][f.names.length === 1 ? 0 : 1]}`,
+  stopped: ({ names, how, exit }: { names: readonly string[]; how: Stop; exit: ExitReason | null }) => {
+    const state = `${joinFirstFew(names)} ${STOPS[how][names.length === 1 ? 0 : 1]}`;
+    return exit === null ? state : `${state} because ${describePastExit(exit)}`;
+  },
   'none-running': () => 'no server was running',
   'too-few-voters': (f: { running: number; voters: number; quorum: number; nonVoters: readonly string[] }) => {
     const count = `${f.running === 0 ? 'none' : `only ${f.running}`} of the ${f.voters} voters ${f.running <= 1 ? 'was' : 'were'} running`;
