@@ -31,6 +31,8 @@ export interface HiddenRunResults {
    * messages.
    */
   readonly messages: number | null;
+  /** The fewest runs that a grade can ask for and still meet every situation. Set if that depends on the submission. */
+  readonly runsNeeded?: number;
 }
 
 /** A submission whose function results are recorded, along with the cached runs of earlier submissions. */
@@ -115,7 +117,8 @@ export function* runJudgedTests(
 ): Generator<number, { readonly results: HiddenRunResults; readonly worst: JudgedFailure | null }> {
   const lab = { ...submission.lab, grounds: [...submission.lab.grounds, ...judge.groundsFor(submission)] };
   // The number of situations depends on the submission, and a full practice has to meet them all.
-  const last = first - 1 + (isPractice === true && seeds >= PRACTICE_RUNS ? Math.max(seeds, lab.grounds.length) : seeds);
+  const runsNeeded = isPractice === true ? Math.min(PRACTICE_RUNS, lab.grounds.length) : lab.grounds.length;
+  const last = first - 1 + (seeds >= runsNeeded ? Math.max(seeds, lab.grounds.length) : seeds);
   const failed: { seed: number; error: string | null }[] = [];
   let worst: JudgedFailure | null = null;
   for (let seed = first; seed <= last; seed++) {
@@ -135,7 +138,7 @@ export function* runJudgedTests(
     if (worst === null || (failure.share - worst.share || failure.event - worst.event) < 0) worst = failure;
   }
   const runs = last - first + 1;
-  return { results: { runs, held: runs - failed.length, failed, messages: null }, worst };
+  return { results: { runs, held: runs - failed.length, failed, messages: null, runsNeeded }, worst };
 }
 
 /** A run with random faults has a scenario only if it violates an invariant. */

@@ -23,6 +23,8 @@ export const LAB_TEXT = {
   stillFails: 'The run that failed last time still fails',
   /** An edit can shift a run's timing, so one that passes doesn't show that the mistake is gone. */
   passesNow: 'The run that failed last time passes now.',
+  partial: ({ runs, runsNeeded }: { readonly runs: number; readonly runsNeeded: number }): string =>
+    `partial grade: only ${runs} of the ${runsNeeded} runs that a whole grade needs`,
   notRetried: (why: string): string => `The run that failed last time can't be retried. ${why}`,
   withheld: 'Your points count once your code does better than the starter on any test.',
   allTests: (passed: number, tests: number): string => `All tests: ${passed} of ${tests} passed`,

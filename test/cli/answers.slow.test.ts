@@ -74,7 +74,7 @@ const ANSWERS: readonly (readonly [line: string, code: number, answer: RegExp])[
   ['list', 0, /^scenarios +\d+/],
   ['lab list', 0, /^( +0 +)?happen/],
   ['lab start vote NEW', 0, /^Created/],
-  [`lab grade ${CLASS} --runs 1`, 0, /^2 graded, 2 with full points\n/],
+  [`lab grade ${CLASS} --runs 1`, 0, /^2 graded, 2 with full points \(2 partial grades/],
   [`fault --control ${/control (\S+)\)/.exec(served.out)?.[1]}`, 0, /^s\d is the leader/],
   ['bench scale --quick', 0, /^-?[\d,.]+ /],
 ];

@@ -158,7 +158,7 @@ test('a lab 7 grade that was saved before the scripted runs existed is not reuse
   cpSync('test/kept/lab/log-grades', saved, { recursive: true });
   const { out } = await grade('test/kept/lab/log-class', '--out', saved);
   expect(JSON.parse(read('test/kept/lab/log-grades/cat-log.json'))).toMatchObject({ points: 15 });
-  expect(out).toMatch(/^log: 5 of 100\n[\s\S]*what happens when old attempts/);
+  expect(out).toMatch(/^log: 5 of 100 \(partial grade.*\n[\s\S]*what happens when old attempts/);
   // An exception in step 3 doesn't stop the later steps.
   expect(out).not.toContain('Not run');
 });

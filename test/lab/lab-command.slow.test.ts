@@ -72,7 +72,7 @@ test('grading finds files that browsers, editors, and course systems have rename
   const argv = ['lab', 'grade', folder, '--seeds', '1', '--jobs', '1', '--out', join(folder, 'grades'), '--csv', csv, '--junit', junit];
   const { code, out } = await zablab(argv);
   expect(code).toBe(1);
-  expect(out.match(/^\w+, vote: \d+ of 100$/gm)).toEqual([
+  expect(out.match(/^\w+, vote: \d+ of 100\b/gm)).toEqual([
     'dan, vote: 100 of 100',
     'ann, vote: 100 of 100',
     'ben, vote: 100 of 100',

@@ -42,7 +42,7 @@ test('a new lab is handed out without its secrets, graded, and its failing runs 
   expect(readFileSync(join(student, 'hints/1.md'), 'utf8')).toContain('How many servers');
   const grade = (...more: string[]) => zablab(['lab', 'grade', student, '--runs', '1', '--jobs', '1', ...more]);
   expect((await grade('--out', join(student, 'runs'))).out).toMatch(
-    /^commit: 0 of 100\n +Fix this first .*\n +your `commits\(false, \[3\]\)` returned true/,
+    /^commit: 0 of 100\b.*\n +Fix this first .*\n +your `commits\(false, \[3\]\)` returned true/,
   );
   expect(await zablab(['run', join(student, 'runs/ann-commit-1.yaml')])).toMatchObject({ code: 1, err: '' });
   expect(await grade('--secret', 'winter')).toMatchObject({ code: 2, err: expect.stringContaining('--lab DIR') });
@@ -124,7 +124,7 @@ test('lab directories of version 0.4.0 still open', async () => {
   const kept = 'test/kept/lab/directories';
   const at = examples({ 'ann/commit.ts': readFileSync(`${kept}/commit-lab/starter.ts`, 'utf8') });
   const { out } = await zablab(['lab', 'grade', join(at, 'ann'), '--lab', `${kept}/commit-lab`, '--runs', '1', '--jobs', '1']);
-  expect(out).toMatch(/^commit: 0 of 100\n +Fix this first .*\n +your `commits/);
+  expect(out).toMatch(/^commit: 0 of 100\b.*\n +Fix this first .*\n +your `commits/);
   expect(JSON.stringify(requireLab(`${kept}/milestone`, 'test'))).toContain('restarts with the only reachable copy');
 });
 

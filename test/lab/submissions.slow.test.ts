@@ -258,7 +258,7 @@ test('what may be a class fails if another student would lose points, and the su
   const at = put(newFolder(), { 'cs1.zip': zip({ 'cs1/ann/vote.ts': source, 'cs1/ben/src/vote.ts': 'export {}' }) });
   const grade = (path: string) => zablab(['lab', 'grade', path, '--runs', '1', '--jobs', '1', '--quiet']);
   const { code, out, err } = await grade(join(at, 'cs1.zip'));
-  expect([code, out]).toEqual([1, 'vote: 100 of 100\n']);
+  expect([code, out]).toEqual([1, expect.stringMatching(/^vote: 100 of 100 \(partial grade.*\n$/)]);
   expect(await grade(/zablab lab grade (.*)/.exec(err)![1]!)).toMatchObject({ code: 1, out: expect.stringContaining('2 graded, 1 with') });
 });
 

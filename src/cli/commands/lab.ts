@@ -45,7 +45,7 @@ export function addLab(program: ZablabCommand, terminal: Terminal, finish: ExitC
     .addOption(sharedOption('--seed', 'for the "log" lab: repeats one run'))
     .addOption(sharedOption('--level', 'detail prints every failure, and in the "log" lab every event'))
     .addOption(sharedOption('--bugs', 'the one that you passed to `lab start`'))
-    .addOption(sharedOption('--runs', 'hidden from students; under 60 can miss a mistake; default: 400', ['--seeds']))
+    .addOption(sharedOption('--runs', 'hidden from students; too few give a partial grade; default: 400', ['--seeds']))
     .addOption(sharedOption('--jobs'))
     .addOption(sharedOption('--queue'))
     .addOption(sharedOption('--budget', 'for each submission; default: 10min of CPU time', ['--limit']))

@@ -4,7 +4,7 @@ import { maxPoints } from '../../lab/grade.ts';
 import { acceptedFileNames, type Lab } from '../../lab/lab.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { GradeJson, GradingReportJson } from './json.ts';
-import { describeFoundFiles, formatGradeRows } from './report.ts';
+import { describeFoundFiles, describePartial, formatGradeRows } from './report.ts';
 import { parseMoodleName } from './student-names.ts';
 import { wholeFileLocation } from '../io/scenario-input.ts';
 import { escapeXml } from '../../base/xml.ts';
@@ -29,10 +29,11 @@ export function formatGradescopeResults({ submissions, notJudged: notGraded, mis
     })),
   );
   const ms = submissions.flatMap(({ marks }) => marks).reduce((sum, mark) => sum + (mark.ms ?? 0), 0);
+  const remarks = [...submissions.flatMap(describePartial), ...missing.slice(0, 1).map(({ found }) => missingFileText(found, labs))];
   const results = {
     score: sumOf(submissions, 'points'),
     execution_time: Math.ceil(ms / 1000),
-    ...(missing[0] === undefined ? {} : { output: missingFileText(missing[0].found, labs) }),
+    ...(remarks.length === 0 ? {} : { output: remarks.join('\n') }),
     // Gradescope's other formats would render a student's text as markup.
     output_format: 'text',
     test_output_format: 'text',
@@ -48,6 +49,8 @@ export function githubNotices({ submissions, notJudged: notGraded, complete }: G
   const totalPoints = sumOf(submissions, 'points');
   const most = submissions.length > 0 ? sumOf(submissions, 'of') : labs.length === 1 && labs[0] !== undefined ? maxPoints(labs[0]) : 100;
   return [
+    // GitHub Classroom reads the notices, so their form is fixed.
+    ...submissions.flatMap(describePartial).map((text) => `::warning title=Partial grade::${text}\n`),
     `::notice title=Autograding complete::Points ${totalPoints}/${most}\n`,
     `::notice title=Autograding report::${JSON.stringify({ totalPoints, maxPoints: most })}\n`,
   ].join('');
@@ -65,13 +68,10 @@ export function formatMoodleWorksheet(
     return [id === undefined ? student : `Participant ${id}`, name, grade, now.toISOString(), escapeXml(comment).replaceAll('&quot;', '"')];
   };
   const rows = [
-    ...submissions.map(({ student, points, marks }) => {
-      const lost = marks.filter((mark) => mark.points < mark.of);
-      return rowOf(
-        student,
-        String(points),
-        lost.map((mark) => `${mark.title}: ${mark.points}/${mark.of}. ${mark.why[0] ?? ''}`).join(' / '),
-      );
+    ...submissions.map((grade) => {
+      const lost = grade.marks.filter(({ points, of }) => points < of);
+      const reasons = lost.map(({ title, points, of, why }) => `${title}: ${points}/${of}. ${why[0] ?? ''}`);
+      return rowOf(grade.student, String(grade.points), [...describePartial(grade), ...reasons].join(' / '));
     }),
     ...notGraded.map(({ student, why }) => rowOf(student, '', `Not graded: ${why}`)),
     ...missing.map(({ student, found }) => rowOf(student, '', missingFileText(found, labs))),

@@ -13,6 +13,7 @@ import { submissionFileName, isBugFindingLab, isProgramLab, isSandboxedLab, star
 import type { RerunFilter } from '../../lab/replicated-log/check-program.ts';
 import { LOG_LAB_STEPS } from '../../lab/replicated-log/steps.ts';
 import { readRetry } from '../../lab/last-failure.ts';
+import { findPartialGrade } from '../../lab/partial-grade.ts';
 import { findSimilarPairs } from '../../lab/similarity.ts';
 import { linkToScenario } from '../../library/export-run.ts';
 import { labOfTask, type LabTask } from '../../lab/sandbox/grade-task.ts';
@@ -416,6 +417,7 @@ async function gradeOne(
     file,
     points,
     of,
+    partial: findPartialGrade(lab, settings.rerun.seed === undefined ? seeds : 1, gradeResult.grade),
     marks: await Promise.all(marks.map(markJson)),
     hidden: hiddenJson(hidden),
     words: [...words],
@@ -473,7 +475,11 @@ async function markJson({
   };
 }
 
-const hiddenJson = (hidden: Grade['hidden']): GradeJson['hidden'] => (hidden === null ? null : { ...hidden, failed: [...hidden.failed] });
+function hiddenJson(hidden: Grade['hidden']): GradeJson['hidden'] {
+  if (hidden === null) return null;
+  const { runs, held, failed, messages } = hidden;
+  return { runs, held, failed: [...failed], messages };
+}
 
 /**
  * Returns the first seed of the hidden runs. A whole class shares it, so that equal submissions get equal points. Without the secret it cannot be

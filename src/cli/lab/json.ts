@@ -35,6 +35,8 @@ export const gradeJson = z.strictObject({
   file: z.string(),
   points: z.int().nonnegative(),
   of: z.int().nonnegative(),
+  /** Set if `--runs` was too low to include every kind of run, and null for a whole grade. */
+  partial: z.strictObject({ runs: z.int(), runsNeeded: z.int() }).nullable().optional(),
   marks: z.array(mark),
   /** Results of the hidden runs; null if the code could not be loaded. `failed` lists their seeds. */
   hidden: z

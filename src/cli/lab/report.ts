@@ -8,6 +8,7 @@ import type { GradeJson, GradingReportJson } from './json.ts';
 import { displayName } from './student-names.ts';
 import { shellQuote } from '../io/run-options.ts';
 import { formatCsvRows } from '../../base/csv.ts';
+import { LAB_TEXT } from '../../text/labs.ts';
 
 const NO_PROOF = "This doesn't prove copying.";
 
@@ -15,6 +16,11 @@ export const quotePath = (path: string): string => shellQuote(path.startsWith('-
 
 export function linkOf(marks: GradeJson['marks']): string {
   return marks.find(({ link, points, of }) => link !== null && points < of)?.link ?? '';
+}
+
+/** Returns the warning that goes beside a partial grade's score, and nothing for a whole one. */
+export function describePartial({ partial = null }: GradeJson): string[] {
+  return partial === null ? [] : [LAB_TEXT.partial(partial)];
 }
 
 export function formatPublishedCopies({ published }: GradingReportJson): string {
@@ -49,7 +55,11 @@ export function formatGradingSummary(report: GradingReportJson): string {
   const others = notGraded.map(
     ({ student, lab, why }) => `Not graded: ${escapeControlChars(student)}, ${lab}, ${escapeControlChars(why)}\n`,
   );
-  return `${complete ? '' : 'Interrupted: '}${submissions.length} graded, ${whole} with full points\n${others.join('')}${absent.join('')}${groups.join('')}${formatPublishedCopies(report)}`;
+
+  const partialCount = submissions.flatMap(describePartial).length;
+  const caveat = partialCount === 0 ? '' : ` (${pluralize(partialCount, 'partial grade')}, because --runs is too low)`;
+  const counts = `${complete ? '' : 'Interrupted: '}${submissions.length} graded, ${whole} with full points${caveat}\n`;
+  return [counts, ...others, ...absent, ...groups, formatPublishedCopies(report)].join('');
 }
 
 export function describeUnclearEntry({ student, directory, found }: GradingReportJson['unclear'][number]): string {
@@ -94,14 +104,11 @@ export function formatGradesCsv({ submissions, notJudged: notGraded, missing }: 
     ...notGraded.map(({ student, lab, why }) => [student, lab, '', '', `not graded: ${why}`, '']),
     ...missing.map(({ student, found }) => [student, '', '', '', describeFoundFiles(found), '']),
   ];
-  const rows = submissions.map(({ student, lab, points, of, marks }) => [
-    student,
-    lab,
-    String(points),
-    String(of),
-    marks.find(({ why }) => why.length > 0)?.why[0] ?? '',
-    linkOf(marks),
-  ]);
+  const rows = submissions.map((grade) => {
+    const { student, lab, points, of, marks } = grade;
+    const firstMistake = marks.flatMap(({ why }) => why).slice(0, 1);
+    return [student, lab, String(points), String(of), [...describePartial(grade), ...firstMistake].join('; '), linkOf(marks)];
+  });
   const students = [...rows, ...absent].map(([student = '']) => student);
   const named = [...rows, ...absent].map(([student = '', ...rest]) => [displayName(student, students), ...rest]);
   const table = formatGradeRows([['student', 'lab', 'points', 'of', 'first mistake', 'run in the page'], ...named]);
@@ -123,8 +130,13 @@ export function formatGradesJunit(report: GradingReportJson, guessed: GradingRep
     ...guessed.map((entry) => failed('one student', entry.student, describeUnclearEntry(entry))),
     ...notGraded.map(({ student, lab, why }) => failed('grading finished', `${lab}.${student}`, why)),
   ];
+  // These pass, like the command's exit code.
+  const partial = submissions.flatMap((grade) =>
+    describePartial(grade).map((name) => ({ name, property: `${grade.lab}.${grade.student}`, message: null, seconds: 0, repro: '' })),
+  );
   return formatJUnitXml([
     ...absent,
+    ...partial,
     ...submissions.flatMap(({ student, lab, marks }) =>
       marks.map(({ title, points, of, why, scenario, link, ms = 0 }) => ({
         name: title,

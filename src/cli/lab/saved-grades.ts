@@ -29,7 +29,8 @@ export function readSavedGrade(file: string): GradeJson | null {
 }
 
 export function isReusable(saved: GradeJson, task: LabTask): boolean {
-  return saved.version === VERSION && saved.key === gradeKey(task) && !mayBeToolFailure(saved);
+  // A grade from before `partial` was recorded could pass for a whole one.
+  return saved.version === VERSION && saved.partial !== undefined && saved.key === gradeKey(task) && !mayBeToolFailure(saved);
 }
 
 /** Returns null if this grader gave the saved grade too. */

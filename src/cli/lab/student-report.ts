@@ -9,7 +9,7 @@ import { LAB_TEXT } from '../../text/labs.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { wrapLines } from '../io/wrap-lines.ts';
 import type { GradeJson, GradingReportJson, RetryJson } from './json.ts';
-import { linkOf, quotePath } from './report.ts';
+import { describePartial, linkOf, quotePath } from './report.ts';
 
 type Item = GradeJson['marks'][number];
 
@@ -117,8 +117,11 @@ function indentLines(lines: readonly string[], indent: string): string {
   return lines.map((line) => `${indent}${escapeControlChars(line)}\n`).join('');
 }
 
-export function formatPoints({ student, lab, points, of }: GradeJson, isClass: boolean, { colors }: Terminal): string {
-  return `${colors.bold(`${isClass ? `${escapeControlChars(student)}, ` : ''}${lab}: ${points} of ${of}`)}\n`;
+export function formatPoints(grade: GradeJson, isClass: boolean, { colors }: Terminal): string {
+  const { student, lab, points, of } = grade;
+  const score = `${isClass ? `${escapeControlChars(student)}, ` : ''}${lab}: ${points} of ${of}`;
+  const caveats = describePartial(grade).map((text) => ` ${colors.yellow(`(${text})`)}`);
+  return `${colors.bold(score)}${caveats.join('')}\n`;
 }
 
 function howToViewRun(lab: string, file: string): string {
