@@ -14,7 +14,18 @@ import { suite } from '../support/suites.ts';
 import { NOTHING } from '../web/moment.ts';
 import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
-import { cursorOf, dropText, eventOf, region, saveScreenshot, showReleases, titled, workbench, goToViolation } from './workbench.ts';
+import {
+  cursorOf,
+  dropText,
+  eventOf,
+  region,
+  saveScreenshot,
+  showReleases,
+  titled,
+  workbench,
+  goToViolation,
+  replaceCode,
+} from './workbench.ts';
 
 const KEPT_CHANGE = readFileSync('test/kept/change-0.7.0.fragment', 'utf8').trim();
 const hashOf = (page: Page): Promise<string | null> => page.locator('.page').getAttribute('data-hash');
@@ -64,7 +75,7 @@ suite('browser', findChromium(), (chromium) => {
   test('a change that no run consults is inconclusive, and one click hunts it from a scenario that does', { tags: ['full'] }, async () => {
     const page = await open('#hunt');
     await page.getByRole('radio', { name: 'Your change to Zab' }).click();
-    await page.getByRole('textbox', { name: 'Your change to Zab' }).fill('export const exitsWhenNotTruncated = false;');
+    await replaceCode(page.getByRole('textbox', { name: 'Your change to Zab' }), 'export const exitsWhenNotTruncated = false;');
     await page.getByText('Advanced', { exact: true }).click();
     await page.getByLabel('Last seed').fill('2');
     await page.getByRole('button', { name: 'Start the hunt' }).click();
@@ -78,7 +89,7 @@ suite('browser', findChromium(), (chromium) => {
   test('a running hunt keeps the counts of its rules folded', { tags: ['full'] }, async () => {
     const page = await open('#hunt');
     await page.getByRole('radio', { name: 'Your change to Zab' }).click();
-    await page.getByRole('textbox', { name: 'Your change to Zab' }).fill('export const exitsWhenNotTruncated = false;');
+    await replaceCode(page.getByRole('textbox', { name: 'Your change to Zab' }), 'export const exitsWhenNotTruncated = false;');
     await page.getByRole('button', { name: 'Start the hunt' }).click();
     const counts = page.getByText(/exitsWhenNotTruncated was consulted/);
     await counts.waitFor({ state: 'attached' });
@@ -91,7 +102,7 @@ suite('browser', findChromium(), (chromium) => {
   test('a harmless change gets a short run, which opens beside the same run without it', { tags: ['full'] }, async () => {
     const page = await open('#hunt');
     await page.getByRole('radio', { name: 'Your change to Zab' }).click();
-    await page.getByRole('textbox', { name: 'Your change to Zab' }).fill('export const needsSnapshotAfter = () => true;');
+    await replaceCode(page.getByRole('textbox', { name: 'Your change to Zab' }), 'export const needsSnapshotAfter = () => true;');
     await page.getByText('Advanced', { exact: true }).click();
     await page.getByLabel('Last seed').fill('1');
     await page.getByRole('button', { name: 'Start the hunt' }).click();

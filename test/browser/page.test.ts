@@ -18,6 +18,7 @@ import {
   workbench,
   WORKER_SCRIPT,
   showConsole,
+  replaceCode,
 } from './workbench.ts';
 import { SHARED_LINK_TEXT } from '../../web/text/link.ts';
 import { STARTING_TEXT } from '../../web/text/page.ts';
@@ -259,7 +260,7 @@ suite('browser', findChromium(), (chromium) => {
   test('an error in an edited scenario is reported with its line number', { tags: ['full'] }, async () => {
     const page = await openAt(100);
     await page.getByRole('button', { name: 'Edit scenario' }).click();
-    await page.getByRole('textbox', { name: 'Scenario (YAML)' }).fill('name: mine\nensemble:\n  serves: 3\n');
+    await replaceCode(page.getByRole('textbox', { name: 'Scenario (YAML)' }), 'name: mine\nensemble:\n  serves: 3\n');
     await page.getByText('Error on line 3').waitFor();
     await region(page, 'Scenario')
       .getByText(/"serves".*servers/s)

@@ -228,6 +228,7 @@ suite('browser', findChromium(), (chromium) => {
       await chooseAction(page, 's1', /^Kill/);
       await page.getByRole('button', { name: 'Share', exact: true }).click();
       await page.getByRole('dialog').waitFor();
+      bench.expectError(/^(Connecting to|Fetch API cannot load) .*Content Security Policy/);
       expect(
         await page.evaluate(() =>
           fetch('./').then(

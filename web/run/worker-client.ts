@@ -48,7 +48,11 @@ export function startWorkerClient({ onProgress, onDeath }: WorkerClientEvents): 
     if (waiting.size > 0) stopWatching = watchSilence(SILENCE_SECONDS, () => die(WORKER_FAILURES.silent));
   };
 
-  worker.addEventListener('error', ({ message }) => die(message || WORKER_FAILURES.notLoaded));
+  worker.addEventListener('error', ({ message }) => {
+    // The browser would log an uncaught error from the worker's thread, which ends before that.
+    if (message) console.error(message);
+    die(message || WORKER_FAILURES.notLoaded);
+  });
   worker.addEventListener('messageerror', () => die(WORKER_FAILURES.unreadable));
   worker.addEventListener('message', ({ data }: MessageEvent<FromWorker>) => {
     hasReplied = true;

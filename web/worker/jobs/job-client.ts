@@ -65,7 +65,11 @@ export function startJobClient(): JobClient {
   };
   const startWorker = (): Worker => {
     const made = new Worker(new URL('job-worker.ts', import.meta.url), { type: 'module', name: 'zablab-job' });
-    made.addEventListener('error', ({ message }) => die(message || JOB_FAILURES.notLoaded));
+    made.addEventListener('error', ({ message }) => {
+      // The browser would log an uncaught error from the worker's thread, which ends before that.
+      if (message) console.error(message);
+      die(message || JOB_FAILURES.notLoaded);
+    });
     made.addEventListener('message', ({ data }: MessageEvent<FromJobWorker>) => onMessage(data));
     return made;
   };
