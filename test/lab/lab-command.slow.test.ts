@@ -35,8 +35,8 @@ test('grading a class writes a report per student and a table, and reuses existi
     ['ben', false],
   ]);
   expect(json.alike).toEqual([{ lab: 'vote', students: ['ann', 'ben'], percent: expect.any(Number) }]);
-  expect(readFileSync(csv, 'utf8')).toContain('\r\nann,vote,100,100,,\r\nben,vote,');
-  expect(readFileSync(csv, 'utf8')).toContain("'=cat,vote,0,100,vote.ts:1:26: syntax error");
+  expect(readFileSync(csv, 'utf8')).toMatch(/\r\nann,vote,100,100,partial grade[^,;]*,\r\nben,vote,/);
+  expect(readFileSync(csv, 'utf8')).toMatch(/^'=cat,vote,0,100,partial grade.*; vote\.ts:1:26: syntax error/m);
   expect(readFileSync(csv, 'utf8')).toMatch(/^ben,vote,.*,http:.*#k=/m);
   expect(readFileSync(junit, 'utf8')).toMatch(/<failure type="vote.ben" message="[^"]+"># http:.*#k=.*\n/);
   const runs = readdirSync(out).filter((name) => name.endsWith('.yaml'));
