@@ -43,7 +43,8 @@ export function addExposure(exposure: Exposure, runtime: ProgramRuntime): Exposu
 
 /** Returns null if a run met a fault, or if none was asked for. */
 export function unmetFaultsWarning(exposure: Exposure, kinds: Kinds): TestWarning | null {
-  if (exposure.hasMetFault || kinds?.length === 0) return null;
+  const wantsNoFaults = kinds?.length === 0 && exposure.runs > 0;
+  if (exposure.hasMetFault || wantsNoFaults) return null;
 
   // Each run has said so already.
   const lacksOnlyVictim = exposure.runs > 0 && !exposure.hasRestartableClient && kinds?.every((kind) => kind === 'crash-client') === true;

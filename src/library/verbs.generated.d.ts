@@ -108,7 +108,7 @@ export interface Verbs {
     readonly server: Target | ReadonlyArray<Target>;
     readonly resolves: boolean;
   };
-  /** Drops packets for good, which can't happen on a real TCP connection. For realistic loss, use `resend`, `link`, or `network`. In YAML: `drop: { type: PROPOSAL, to: s1 }` */
+  /** Drops packets for good, which can't happen on a real TCP connection, so even a correct server may violate an invariant. For realistic loss, use `resend`, `link`, or `network`. In YAML: `drop: { type: PROPOSAL, to: s1 }` */
   readonly drop: {
     /** The packet type, such as PROPOSAL or NOTIFICATION. Defaults to any type. */
     readonly type?: PacketType;

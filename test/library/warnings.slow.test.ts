@@ -239,6 +239,7 @@ test("a disk's fault counts only once an operation has met it", async () => {
 test.for<[string, () => Promise<void>, string]>([
   ['has the default faults', () => forSeeds(1, {}, async () => {}), 'passed 1 seed without meeting a random fault. '],
   ['has no seeds', () => forSeeds([], {}, async () => {}), 'no seeds'],
+  ['has no seeds and no faults', () => forSeeds('0', { faults: [] }, async () => {}), 'no seeds'],
   ['has no client', () => forSeeds(1, { faults: ['expire'] }, (sim) => sim.advance(20_000)), "there's no client"],
   ['takes over Node', () => forAppSeeds(1, { faults: ['partition'] }, async () => {}), 'without meeting a random fault'],
   [

@@ -88,7 +88,7 @@ export const PACKET_LINES: LineFormatters<PacketAction> = {
 
 export const dropVerb = packetVerb(
   'drop',
-  "Drops packets for good, which can't happen on a real TCP connection. For realistic loss, use `resend`, `link`, or `network`.",
+  "Drops packets for good, which can't happen on a real TCP connection, so even a correct server may violate an invariant. For realistic loss, use `resend`, `link`, or `network`.",
 );
 export const holdVerb = packetVerb('hold', 'Holds packets, and everything behind them on the connection, until they are released.');
 export const releaseVerb = packetVerb('release', 'Releases held packets.');
