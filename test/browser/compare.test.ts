@@ -6,7 +6,18 @@ import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { chooseAction } from './ensemble.ts';
-import { atEvent, dropText, eventOf, delayRequests, saveScreenshot, region, runCommand, workbench, goToViolation } from './workbench.ts';
+import {
+  latestResult,
+  atEvent,
+  dropText,
+  eventOf,
+  delayRequests,
+  saveScreenshot,
+  region,
+  runCommand,
+  workbench,
+  goToViolation,
+} from './workbench.ts';
 
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt } = workbench(chromium);
@@ -89,9 +100,9 @@ suite('browser', findChromium(), (chromium) => {
     const page = await openAt(1000, 'basics/live-ensemble', { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' });
     await chooseAction(page, 's3', /^Isolate/);
     await runCommand(page, '30s');
-    await region(page, 'Result').waitFor();
+    await latestResult(page).waitFor();
     await runCommand(page, '10s');
-    await region(page, 'Result').waitFor({ state: 'detached' });
+    await latestResult(page).waitFor({ state: 'detached' });
     await page.getByRole('button', { name: 'Clear all' }).click();
     await page.getByRole('button', { name: 'Branch clear all faults' }).click();
     await page.getByRole('menuitem', { name: 'Compare runs' }).click();

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { dropText, eventOf, runCommand, server, titled, workbench, currentSentence } from './workbench.ts';
+import { openCard, dropText, eventOf, runCommand, server, titled, workbench, currentSentence } from './workbench.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' } as const;
 const PHONE = { viewport: { width: 390, height: 760 }, hasTouch: true, reducedMotion: 'reduce' } as const;
@@ -117,6 +117,7 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, 'Isolate the leader').click();
     await currentSentence(page).getByText('You isolated').waitFor();
     await runCommand(page, '25s');
+    await openCard(page);
     // In a narrower window, Story shares its column with the znodes.
     await page.setViewportSize({ width: 1100, height: 520 });
     await page.getByText('More below').waitFor();

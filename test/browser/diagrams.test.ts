@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
-import { dropText, eventOf, runCommand, saveScreenshot, openPanel, titled, showLanes, workbench } from './workbench.ts';
+import { openCard, dropText, eventOf, runCommand, saveScreenshot, openPanel, titled, showLanes, workbench } from './workbench.ts';
 
 const SLOW_LINKS = `name: Slow links
 clients: [{ name: alice, servers: [s3] }]
@@ -52,6 +52,7 @@ suite('browser', findChromium(), (chromium) => {
       const page = await openAt(800, 'basics/live-ensemble', { viewport: { width: 1366, height: 650 } });
       await runCommand(page, 'kill: leader', /kill: leader/);
       await runCommand(page, '12s', /12/);
+      await openCard(page);
       await page.getByRole('button', { name: /The servers elected/ }).click();
       await page.getByRole('button', { name: /s1 takes over from s3/ }).waitFor();
       await page.getByRole('treeitem', { name: /LEADERINFO/ }).click();

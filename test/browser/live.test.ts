@@ -7,6 +7,7 @@ import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
 import { chooseAction } from './ensemble.ts';
 import {
+  openCard,
   chooseCardAction,
   atEvent,
   confirmedWrites,
@@ -66,8 +67,7 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => page.locator('.countdown', { hasText: 'syncLimit' }).count()).toBe(3);
     await glimpse(page, 'main', 'Slow motion, step 2 of 6');
     expect(await tabs()).toEqual(before);
-    const card = region(page, 'Result');
-    await card.waitFor();
+    const card = await openCard(page);
     expect(await card.getByRole('heading').textContent()).toMatch(
       /^You isolated s3\. No write was possible for [\d.]+ s\. s2 took over\. No confirmed write was lost\.$/,
     );
@@ -128,6 +128,7 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, 'Kill the leader').click();
     await server(page, 's3', 'Down').waitFor();
     await runCommand(page, '60s');
+    await openCard(page);
     await button(page, 'Try another tickTime').waitFor();
     const hidden = await page.locator('.result-actions button').evaluateAll((all) =>
       all.flatMap((each) => {

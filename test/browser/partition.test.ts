@@ -6,7 +6,7 @@ import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { dropText, glimpse, region, runCommand, saveScreenshot, server, titled, workbench } from './workbench.ts';
+import { latestResult, openCard, dropText, glimpse, region, runCommand, saveScreenshot, server, titled, workbench } from './workbench.ts';
 import { sampleWhere } from '../support/sample.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
@@ -81,7 +81,7 @@ suite('browser', findChromium(), (chromium) => {
     await side.getByRole('treeitem', { name: /^Election/ }).waitFor();
     await glimpse(page, '.scene-message', 'epoch 2');
     await side.getByRole('treeitem', { name: /^Sync/ }).waitFor();
-    await region(page, 'Result').waitFor();
+    await latestResult(page).waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('button', { name: 'Heal the partition' }).press('Enter');
     await glimpse(page, '.scene-message', 'SNAP');
@@ -90,12 +90,12 @@ suite('browser', findChromium(), (chromium) => {
         .getByRole('button', { name: `${name} discards 1.` })
         .first()
         .waitFor();
-    await region(page, 'Result')
-      .getByText(/you healed the network/i)
-      .waitFor();
     await region(page, 'Logs')
       .getByText(/\d+ discarded/)
       .waitFor();
+    await side.locator('.story-open[data-lasting]').waitFor();
+    const card = await openCard(page);
+    await card.getByText(/you healed the network/i).waitFor();
     await saveScreenshot(page, 'partition-healed');
   });
 

@@ -7,7 +7,7 @@ import { COURSE_MAX_MS } from '../../src/view/live/course.ts';
 import { suite } from '../support/suites.ts';
 import { animatedPng, type TimedScreenshot } from './apng.ts';
 import { findChromium } from './chromium.ts';
-import { atEvent, confirmedWrites, region, runCommand, workbench } from './workbench.ts';
+import { latestResult, atEvent, confirmedWrites, region, runCommand, workbench } from './workbench.ts';
 
 const FRAME_MS = 500;
 const MOTION_FRAME_MS = 120;
@@ -106,8 +106,10 @@ suite('browser', findChromium(), (chromium) => {
     await playUntil(shows(page.locator('.timeline-caption, [aria-current=step]').getByText('switches its vote')));
     await advance(page, FRAME_MS);
     await saveLabeled(page, 'docs/images/workbench.png');
-    await playUntil(shows(region(page, 'Result')));
+    await playUntil(shows(latestResult(page)));
     await page.getByRole('button', { name: 'Heal the partition' }).dispatchEvent('click', { detail: 1 });
+    await playUntil(shows(page.locator('.story-open[data-lasting]')));
+    await latestResult(page).dispatchEvent('click');
     await playUntil(shows(region(page, 'Result').getByText('discarded')));
     await playUntil(async () => !(await shows(page.locator('.result-card[data-running]'))()));
     await page.screenshot({ path: 'docs/images/workbench-healed.png', animations: 'disabled' });

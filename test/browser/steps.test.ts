@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { atEvent, dropText, eventOf, openPanel, region, runCommand, server, titled, workbench, storyRows } from './workbench.ts';
+import { latestResult, atEvent, dropText, eventOf, openPanel, runCommand, server, titled, workbench, storyRows } from './workbench.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' } as const;
 
@@ -29,14 +29,14 @@ async function advance(page: Page, times: number, key = 'n'): Promise<void> {
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt } = workbench(chromium);
 
-  test('a write that a fault caught stays above the card', async () => {
+  test('a write that a fault caught is told along with the result', async () => {
     const page = await open('#s=basics/one-write', LAPTOP);
     await page.locator('.story-hint').waitFor();
     await advance(page, 2);
     await page.getByRole('button', { name: 'Kill the leader' }).click();
     await page.getByText('You killed s3').first().waitFor();
     await runCommand(page, '10s');
-    await region(page, 'Result').waitFor();
+    await latestResult(page).waitFor();
     await storyRows(page).getByText('It survived, because s2 had 1.3').waitFor();
   });
 

@@ -7,6 +7,10 @@ import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
 import {
+  latestResult,
+  openCard,
+  server,
+  showStory,
   atEvent,
   currentSentence,
   dropText,
@@ -31,6 +35,20 @@ const isInView = (element: Locator): Promise<boolean> =>
     return self.contains(document.elementFromPoint(x + width / 2, y + height / 2));
   });
 
+/** The text of the parts that are wholly in view, in Story's list and in its chart. */
+const textsInView = (page: Page, selector: string): Promise<string[]> =>
+  storyRows(page)
+    .locator(selector)
+    .evaluateAll((parts) =>
+      parts.flatMap((part) => {
+        const { top, bottom, height } = part.getBoundingClientRect();
+        const boxes = ['.story-list', '.sequence-rows'].flatMap((box) => part.closest(box)?.getBoundingClientRect() ?? []);
+        return height > 0 && boxes.every((box) => top >= box.top - 1 && bottom <= box.bottom + 1) ? part.textContent : [];
+      }),
+    );
+
+const ARROW_ROWS = '.sequence-row:has(.sequence-arrow)';
+
 const EMBEDDED_SUBJECTS = [
   ['now', '.story-row'],
   ['guide', '.story-point'],
@@ -44,7 +62,7 @@ const EMBEDDED_SUBJECTS = [
 ] as const;
 
 suite('browser', findChromium(), (chromium) => {
-  const { open, openAt } = workbench(chromium);
+  const { open, openAt, openFast } = workbench(chromium);
 
   test('a scenario shows what comes next and its end, where Next stops and offers to go on', async () => {
     const page = await open('#s=services/configuration', LAPTOP);
@@ -91,20 +109,65 @@ suite('browser', findChromium(), (chromium) => {
     expect(await accessibilityViolations(page, '.story')).toEqual([]);
   });
 
-  test('a card follows its takeover, and its headline stays readable beside the editor', async () => {
+  test('a fresh page plays a kill, and then a start, to a rest that shows what each did', async () => {
+    const page = await openFast('#s=basics/live-ensemble&seed=1&e=740', { viewport: LAPTOP.viewport });
+    await atEvent(page, 740);
+    await button(page, 'Kill the leader').click();
+    await server(page, 's3', 'Down').waitFor();
+    await page.getByRole('button', { name: 'Play', exact: true }).click();
+    await latestResult(page).waitFor();
+
+    await expect.poll(() => textsInView(page, ARROW_ROWS)).toHaveLength(10);
+    expect(await textsInView(page, '.story-reasons, .story-heading, .result-row')).toEqual([
+      'You killed s3. s1 and s2 lose their connections to it, drop alice and bob, and start an election.',
+      's2 takes over from s3',
+      expect.stringMatching(/^No write was possible for \d+ ms\. No confirmed write was lost\. Details$/),
+    ]);
+    await page.locator('output', { hasText: 'You killed s3. No write was possible' }).waitFor({ state: 'attached' });
+
+    // Only one of the chart and the card fits, and the next action takes the card's place.
+    await openCard(page);
+    await expect.poll(() => isInView(button(page, 'Why?'))).toBe(true);
+    expect(await page.locator('.story-open').count()).toBe(0);
+    await button(page, /^Start/).click();
+    await page.locator('.story-open[data-lasting]').waitFor();
+    await expect.poll(() => textsInView(page, `[data-action], ${ARROW_ROWS}`).then(String)).toMatch(/You started s3.*DIFF.*UPTODATE/);
+    expect(await region(page, 'Result').count()).toBe(0);
+  });
+
+  test('an isolation folds Discovery before the votes, and shows its card too if there is room', async () => {
     const page = await openAt(900, 'basics/live-ensemble', LAPTOP);
     await button(page, 'Isolate the leader').click();
     await currentSentence(page).getByText('You isolated').waitFor();
     await runCommand(page, '25s');
-    await region(page, 'Result').waitFor();
-    expect(await storyRows(page).innerText()).toMatch(/You isolated.*gives up on.*wins the election.*No write was possible.*reconnects/s);
-    for (const part of ['.story-reasons', '.story-open .sequence-rows', '.result-actions'])
-      await expect.poll(() => isInView(page.locator(part))).toBe(true);
+    const told = (): Promise<string> => textsInView(page, '.story-reasons, .story-sentence, .sequence-row, .result-row').then(String);
+    await expect.poll(told).toMatch(/You isolated s3.*s\d stopped responding.*cut off.*vote s2.*Discovery ›.*No write was possible/);
+    expect(await accessibilityViolations(page, '.story')).toEqual([]);
     expect(await page.locator('.story-end').count()).toBe(0);
 
+    await page.setViewportSize({ width: 1920, height: 1200 });
+    await expect.poll(() => isInView(button(page, 'Why?'))).toBe(true);
+    expect(await told()).toMatch(/vote s2.*LEADERINFO.*UPTODATE/);
+
+    await page.setViewportSize(LAPTOP.viewport);
     await button(page, 'Edit scenario').click();
     await openPanel(page, 'Story');
-    await expect.poll(() => isInView(region(page, 'Result').getByRole('heading'))).toBe(true);
+    await expect.poll(() => isInView(page.locator('.result-row'))).toBe(true);
+  });
+
+  test('a harmless fault takes one row, and a lost write opens its steps, and else its card', { tags: ['full'] }, async () => {
+    const page = await openAt(740, 'basics/live-ensemble', LAPTOP);
+    await runCommand(page, 'clock: { server: s1, speed: 101% }');
+    await runCommand(page, '8s');
+    await latestResult(page).getByText('Writes weren’t interrupted').waitFor();
+    expect(await region(page, 'Result').count()).toBe(0);
+
+    for (const line of ['kill: all', 'wipe: [s1, s2, s3]', 'start: all', '30s']) await runCommand(page, line);
+    await page.locator('.violation-steps').waitFor();
+    await showStory(page, 'Main steps');
+    await region(page, 'Result')
+      .getByRole('heading', { name: /confirmed writes were lost/ })
+      .waitFor();
   });
 
   test.for(everyNth(EMBEDDED_SUBJECTS, 4, 2))('?embed=%s keeps its subject', async ([name, part]) => {

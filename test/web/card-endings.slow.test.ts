@@ -46,7 +46,7 @@ test.for([
   [[{ pause: 's3' }, 4, { resume: 's3' }, 5], /until you resumed s3\./],
   [
     [{ partition: [['s3']] }, 20, { heal: 'all' }, 20],
-    /20 s after s3 was isolated, you healed .* resumed without that\. s3 rejoined and discarded 1\.15 and 1\.16/,
+    /20 s after s3 was isolated, you healed the network\. s3 rejoined and discarded 1\.15 and 1\.16/,
   ],
   [[NO_DNS, 4, { dns: { server: 's3', resolves: 'true' } }, 4], /^You broke s3’s DNS name\..*you restored s3’s DNS name\.$/],
   [[{ disk: { server: 's2', slow: '100' } }, 10, { kill: 's1' }, 45], /Writes took up to/],

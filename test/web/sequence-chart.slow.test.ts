@@ -125,12 +125,14 @@ test("Story keeps a takeover's chart open through its repairs and its clients' s
   }
 });
 
-test('only finished phases can fold', () => {
+test('only finished phases can fold, and a takeover’s votes fold last', () => {
   const session = playTo(killLeader(openLive()), 7);
-  const gists = (kind: StepFacts['kind']): string[] => listFinishedPhases(atLast(session, kind).rows).map(({ gist }) => gist);
+  const gists = (kind: StepFacts['kind']): string[] => listFinishedPhases(atLast(session, kind).rows, 'takeover').map(({ gist }) => gist);
   expect(gists('vote')).toEqual([]);
-  expect(gists('established')).toEqual(['s1 and s2 vote for s2', 's1 and s2 promised']);
-  expect(listFinishedPhases(chartAtCursor(playTo(session, 9), { step: lastStep(session, 'established') }).chart!.rows)).toHaveLength(3);
+  expect(gists('established')).toEqual(['s1 and s2 promised', 's1 and s2 vote for s2']);
+
+  const { rows } = chartAtCursor(playTo(session, 9), { step: lastStep(session, 'established') }).chart!;
+  expect(listFinishedPhases(rows, 'takeover').map(({ from }) => rows[from]!.name)).toEqual(['Discovery', 'Sync', 'Election']);
 });
 
 test('an ack on a connection that has closed is drawn as lost', () => {

@@ -4,9 +4,10 @@ import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
-import { findLastingTakeover, listEntries } from '../../src/view/live/story-entries.ts';
+import { findLastingExchange, listEntries, type Entry } from '../../src/view/live/story-entries.ts';
 import { listStoryRows } from '../../src/view/live/story-rows.ts';
 import { rowText } from '../../web/text/story.ts';
+import { reasonsText } from '../../web/text/takeover.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { nameVariedSetting } from '../../web/worker/saved-run/varied-setting.ts';
@@ -73,23 +74,64 @@ test('playback stops at the end, and can go on from there', () => {
   expect(session.time).toBe(60e6);
 });
 
-test.for([{ kill: 'leader' }, { isolate: 'leader' }])('after %o, the takeover stays between its reasons and its card', (fault) => {
-  const session = live.playTo(live.openLive(), 5, fault);
-  const listAt = (second: number) => {
-    const { progress, results } = frameAt(live.playTo(session, second), NOTHING).live;
-    const past = { ...progress, rows: listStoryRows(progress.rows), reached: 0 };
-    return listEntries({ ...past, open: findLastingTakeover(past), results, causes: [], upcoming: [], points: [], end: null });
-  };
+/** Story's entries at rest, one per line. */
+function storyAt(session: Session, second: number): string {
+  const { progress, results } = frameAt(live.playTo(session, second), NOTHING).live;
+  const past = { ...progress, rows: listStoryRows(progress.rows), reached: 0 };
+  const entries = listEntries({ ...past, open: findLastingExchange(past), results, causes: [], upcoming: [], points: [], end: null });
+  return entries.map(describeEntry).join('\n');
+}
 
-  const entries = listAt(32);
-  expect(entries.map(({ kind }) => kind).join(' ')).toContain('row reasons open result row');
-  const reasons = entries.flatMap((entry) => (entry.kind === 'reasons' ? entry.rows : []));
-  const told = reasons.map((row) => rowText(row, null)).join(' ');
-  for (const reason of ['starts an election', 'Alice is disconnected because', 'Bob is disconnected because'])
-    expect(told).toContain(reason);
+function describeEntry(entry: Entry): string {
+  if (entry.kind === 'row') return rowText(entry.row, null);
+  if (entry.kind !== 'open') return `[${entry.kind}]`;
 
-  live.playTo(session, 33, { kill: 's1' });
-  expect(listAt(34).map(({ kind }) => kind)).not.toContain('open');
+  const { lead, open: exchange, result } = entry;
+  const words = lead === null ? [] : [lead.action === null ? '' : rowText(lead.action, null), reasonsText(lead, null)];
+  return [...words, `[${exchange.step!.sequence.topic}]`, result === null ? '' : '[result]'].filter((part) => part !== '').join(' ');
+}
+
+test.for([
+  [{ kill: 'leader' }, { start: 's3' }, /s1 and s2 lose their connections to it, drop alice and bob, and start an election\./],
+  [{ isolate: 'leader' }, { heal: 'all' }, /alice and bob are disconnected because s1 and s2 stopped responding\. s2 gives up on s3/],
+] as const)(
+  'after %o, the takeover stays open with its causes and its result, and after %o, the catch-up does',
+  ([fault, repair, causes]) => {
+    const session = live.playTo(live.openLive(), 5, fault);
+    const takeover = storyAt(session, 32)
+      .split('\n')
+      .find((line) => line.endsWith('[election] [result]'));
+    expect(takeover).toMatch(/^You \w+ s3\. /);
+    expect(takeover).toMatch(causes);
+
+    live.playTo(session, 33, repair);
+    expect(storyAt(session, 70)).toMatch(/wins the election.*\[result\]\nYou (started|healed).*\[sync\]/s);
+
+    live.playTo(session, 71, { kill: 's1' });
+    expect(storyAt(session, 72)).not.toMatch(/\[(sync|election)\]/);
+  },
+);
+
+test('a takeover comes after the repair that brought the quorum back', () => {
+  const session = live.playTo(live.playTo(live.openLive(), 2, { kill: 's3' }), 5, { kill: 's2' });
+  live.playTo(session, 20, { start: 's2' });
+  expect(storyAt(session, 26)).toMatch(/You killed s2.*\nYou started s2\. \[election\] \[result\]/s);
+});
+
+test.for(everyNth([1, 2, 3, 4, 5, 6], 3))('with seed %i, a takeover’s causes name each client that it cut off once', (seed) => {
+  const session = live.playTo(live.openLive(seed % 2 === 0 ? 5 : 3, seed), 2, seed < 4 ? { isolate: 'leader' } : { kill: 'leader' });
+  const takeover = storyAt(session, 25)
+    .split('\n')
+    .find((line) => line.includes('[election]'))!;
+  const { steps } = activeBranch(session).eventLog.live;
+  const end = steps.findLast(({ facts }) => facts.kind === 'established')!.event;
+  const losses = steps.flatMap(({ event, facts }) => (event < end && facts.kind === 'event' ? (facts.loss ?? []) : []));
+
+  expect(losses).not.toEqual([]);
+  for (const { client, server } of losses) {
+    expect(takeover.split(client)).toHaveLength(2);
+    expect(takeover.split('. ').find((sentence) => sentence.includes(client))).toContain(server);
+  }
 });
 
 test('a fault in the last line, and a failed line, are part of the story', () => {

@@ -35,6 +35,7 @@ export const RESULT_TEXT = {
   during: 'During',
   saved: (file: string) => ({ title: 'The test passes', text: `Run it with npx zablab run ${file}` }),
   notSaved: 'This run couldn’t be saved as a passing test',
+  details: 'Details',
   close: 'Fold the result',
   showTakeover: 'Go to the takeover',
   whereTimeWent: 'Where the time went',
@@ -126,7 +127,7 @@ function serviceText(result: FaultResult): Emphasized {
 
 /** `violated` is the first invariant that was violated by then. Without a new leader's word, nobody knows what was lost. */
 export function outcomeText(result: FaultResult, violated: string | null): string {
-  const { elected, writes, impact, canDetectLoss, application } = result;
+  const { elected, impact, application } = result;
   if (application !== null) {
     const isDown = application.hasPrograms && impact.kind === 'still-stopped' && impact.condition.kind === 'no-quorum';
     return [
@@ -136,10 +137,14 @@ export function outcomeText(result: FaultResult, violated: string | null): strin
       ...(violated === null ? [] : [`${invariantLabel(violated)} was violated.`]),
     ].join(' ');
   }
-  const leader = leaderText(result);
-  if (writes.lost > 0) return leader.join('');
-  if (violated !== null) return [...leader, `${invariantLabel(violated)} was violated.`].join(' ');
-  return impact.kind === 'still-stopped' ? '' : [...leader, ...(canDetectLoss ? ['No confirmed write was lost.'] : [])].join(' ');
+  return [...leaderText(result), safetyText(result, violated)].join(' ').trim();
+}
+
+/** Whether anything was lost or violated; '' if that's unknown, or if the impact says so already. */
+export function safetyText({ writes, impact, canDetectLoss, application }: FaultResult, violated: string | null): string {
+  if (writes.lost > 0) return '';
+  if (violated !== null) return `${invariantLabel(violated)} was violated.`;
+  return canDetectLoss && application === null && impact.kind !== 'still-stopped' ? 'No confirmed write was lost.' : '';
 }
 
 /** What the headline and the picture leave out, but a reader needs to draw the right conclusion. */
@@ -165,7 +170,7 @@ export function listRemarks(result: FaultResult): string[] {
     ...repairs
       .filter((repair) => repair !== headlineRepair(result))
       .slice(-REPAIRS_SHOWN)
-      .map((repair) => repairRemark(repair, result)),
+      .map((repair) => repairRemark(repair)),
     ...groupByKey(discards, ({ zxids }) => zxids.join()).map(discardText),
     nonVoters.length > 0 && `${listText(nonVoters, 'server')} couldn’t vote.`,
     exited.length > 0 && `${listText(exited, 'server')} exited because of an error.`,
@@ -177,7 +182,7 @@ export function listRemarks(result: FaultResult): string[] {
   return remarks.filter((remark) => remark !== false);
 }
 
-function repairRemark(repair: Repair, { traffic, application }: FaultResult): string {
+function repairRemark(repair: Repair): string {
   const { actions, faults, role } = repair;
   const [first] = faults;
   const fault = clauseText(
@@ -185,12 +190,7 @@ function repairRemark(repair: Repair, { traffic, application }: FaultResult): st
     'past',
   );
   const when = fault === null ? `At ${shortTimeText(actions[0].at)}` : `${timeSpanText(actions[0].at - first.at)} after ${fault}`;
-  const effect = {
-    decisive: ', which brought the quorum back',
-    late: application === null ? `, but ${traffic} had resumed without that` : '',
-    unknown: '',
-  }[role];
-  return `${when}, ${repairText(repair)}${effect}.`;
+  return `${when}, ${repairText(repair)}${role === 'decisive' ? ', which brought the quorum back' : ''}.`;
 }
 
 function discardText(alike: readonly [Discard, ...Discard[]]): string {

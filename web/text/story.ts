@@ -120,6 +120,11 @@ export function rowText({ quoted: { facts } }: StoryRow, run: RunInfo | null): s
   return `${facts.server} wins the election. ${reasons[by]}${passedOverText(others)}`;
 }
 
+/** Whether a takeover's chart gives the same reason in its votes as the row's sentence does. */
+export function isToldByVotes({ quoted: { facts } }: StoryRow): boolean {
+  return facts.kind === 'winner' && facts.passedOver.every(({ name }) => name === facts.vote?.rival);
+}
+
 const PASSED_OVER_REASONS: Readonly<Record<PassedOver['why'], readonly [one: string, several: string]>> = {
   'cut-off': ['it’s cut off', 'they’re cut off'],
   epoch: ['its epoch is older', 'their epochs are older'],

@@ -3,6 +3,7 @@ import type { Print } from '../application/story/record.ts';
 import type { CausalStep } from '../causes/evidence.ts';
 import type { FaultResult } from './fault-results.ts';
 import type { FailedLine } from './history.ts';
+import type { Repair } from './repairs.ts';
 import type { Step } from './steps.ts';
 import type { StoryRow } from './story-rows.ts';
 
@@ -17,15 +18,26 @@ export interface OpenExchange {
   readonly first: number;
   /** Null if the user has gone back to a message before its first step. */
   readonly step: Step | null;
-  /** Otherwise, it's a takeover that's over. */
+  /** Otherwise, it's a takeover or a catch-up that's over. */
   readonly isAtCursor: boolean;
+}
+
+/** What an open takeover's chart doesn't say: the action that led to it, why it began, and what it did to the clients. */
+export interface TakeoverLead {
+  readonly action: StoryRow | null;
+  readonly reasons: readonly StoryRow[];
 }
 
 export type Entry = { readonly key: string; readonly event: number } & (
   | { readonly kind: 'row'; readonly row: StoryRow; readonly reason: string }
-  | { readonly kind: 'open'; readonly open: OpenExchange; readonly row: StoryRow | undefined }
-  /** What the open takeover's chart doesn't say: why it began, and what it did to the clients. */
-  | { readonly kind: 'reasons'; readonly rows: readonly StoryRow[] }
+  | {
+      readonly kind: 'open';
+      readonly open: OpenExchange;
+      readonly row: StoryRow | undefined;
+      readonly lead: TakeoverLead | null;
+      /** What the takeover cost, once it's over. */
+      readonly result: FaultResult | null;
+    }
   | { readonly kind: 'cause'; readonly cause: ResultCause }
   | { readonly kind: 'failure'; readonly failure: FailedLine; readonly isFirst: boolean }
   | { readonly kind: 'print'; readonly print: Print }
@@ -55,23 +67,29 @@ export interface StoryContents {
 
 /** More sentences than this would crowd out the chart. */
 const REASONS_MAX = 3;
-/** These move the story on, as does a fault or a repair. The others can be mere consequences of a takeover. */
+/** These move the story on, as does a fault or a repair. The others can be mere consequences. */
 const NEW_TOPICS: readonly Step['sequence']['topic'][] = ['election', 'request', 'watch'];
 
-/** The latest takeover from a lost leader stays open until the story moves on. */
-export function findLastingTakeover({
+/** The latest takeover from a lost leader, or the catch-up after the latest repair, stays open until the story moves on. */
+export function findLastingExchange({
   rows,
   failedLines,
   reached,
 }: Pick<StoryContents, 'rows' | 'failedLines' | 'reached'>): OpenExchange | null {
-  const row = rows.findLast(({ last }) => last.facts.kind === 'established');
-  if (row === undefined || row.isSetup || !rows.some(({ first, last }) => last.facts.kind === 'fault' && first < row.last.event))
-    return null;
+  const action = rows.findLast(isAction);
+  if (action === undefined) return null;
+
+  const since = rows.filter(({ last }) => last.event > action.first);
+  const isRepair = action.last.facts.kind === 'fault' && action.last.facts.actions[0].isRepair;
+  const catchUp = isRepair ? since.findLast(({ first, last }) => last.sequence.topic === 'sync' && first > action.first) : undefined;
+  const takeover = since.findLast(({ last }) => last.facts.kind === 'established');
+  const row = takeover ?? catchUp;
+  if (row === undefined || row.isSetup) return null;
 
   const news = [
     reached,
     ...failedLines.map(({ event }) => event),
-    ...rows.flatMap(({ first, last }) => (last.facts.kind === 'fault' || NEW_TOPICS.includes(last.sequence.topic) ? first : [])),
+    ...rows.flatMap(({ first, last }) => (NEW_TOPICS.includes(last.sequence.topic) ? first : [])),
   ];
   return news.some((event) => event > row.last.event) ? null : { first: row.first, step: row.last, isAtCursor: false };
 }
@@ -81,18 +99,20 @@ export function listEntries({ rows, open, failedLines, prints, results, causes, 
     ...points.flatMap((event, index) => (event === null ? [] : ({ kind: 'point', key: `point ${index}`, event, index } as const))),
     ...(end === null ? [] : [{ kind: 'end', key: 'end', event: end } as const]),
   ];
+  const isTakeoverOver = open?.isAtCursor === false && open.step?.facts.kind === 'established' && causes.length === 0;
+  const cost = isTakeoverOver ? (results.find(({ elected }) => elected !== null && elected.event >= open.first) ?? null) : null;
   const past: Entry[] = [
     ...prints
       .filter((print) => !rows.some((row) => hasPrint(row, print)))
       .map((print, i) => ({ kind: 'print', key: `print ${i}`, event: print.event, print }) as const),
-    ...rowEntries(rows, open, causes),
+    ...rowEntries(rows, open, causes, cost),
     ...causes
       .filter((cause) => !rows.some((row) => isToldBy(row, cause)))
       .map((cause) => ({ kind: 'cause', key: `cause ${cause.event} ${cause.text}`, event: cause.event, cause }) as const),
     ...failedLines.map(
       (failure, i) => ({ kind: 'failure', key: `failure ${i}`, event: failure.event, failure, isFirst: i === 0 }) as const,
     ),
-    ...results.map((result) => resultEntry(result, causes.length === 0 ? open : null)),
+    ...results.filter((result) => result !== cost).map((result) => resultEntry(result, causes.length > 0)),
     ...marks.filter(({ event }) => event <= reached),
   ];
   const future: Entry[] = [
@@ -104,14 +124,25 @@ export function listEntries({ rows, open, failedLines, prints, results, causes, 
   return [...inOrder(past), { kind: 'caption', key: 'caption', event: 0 }, ...inOrder(future)];
 }
 
-/** A takeover that has stayed open has its card right below it. */
-function resultEntry(result: FaultResult, open: OpenExchange | null): Entry {
-  const isBeside = open?.isAtCursor === false && result.elected !== null && result.elected.event >= open.first;
-  return { kind: 'result', key: `result ${result.faults[0].event}`, event: isBeside ? open.first : result.event, result };
+/** Returns the first of the repairs that came when there was no outage left to end. They revise the result, but it isn't their answer. */
+export function findLateRepair({ repairs, impact }: FaultResult): Repair | undefined {
+  return repairs.find(({ role }) => role === 'late' || impact.kind === 'unnoticed');
 }
 
-/** The open row stays where its exchange began. A takeover has its reasons above it, and what else happens is listed once it's over. */
-function rowEntries(rows: readonly StoryRow[], open: OpenExchange | null, causes: readonly ResultCause[]): Entry[] {
+/** A result stays by its fault, unless Why? lists causes that have to lead up to it. */
+function resultEntry(result: FaultResult, isExplained: boolean): Entry {
+  const repair = isExplained ? undefined : findLateRepair(result);
+  const event = repair === undefined ? result.event : repair.actions[0].event - 1;
+  return { kind: 'result', key: `result ${result.faults[0].event}`, event, result };
+}
+
+/** The open row stays where its exchange began. A takeover follows the actions that decided it, and what else happens is listed once it's over. */
+function rowEntries(
+  rows: readonly StoryRow[],
+  open: OpenExchange | null,
+  causes: readonly ResultCause[],
+  result: FaultResult | null,
+): Entry[] {
   const entryOf = (row: StoryRow): Entry => {
     const reason = causes.flatMap((cause) => (isToldBy(row, cause) ? reasonOf(row, cause) : [])).join(' ');
     return { kind: 'row', key: row.key, event: row.event, row, reason: reason.trim() };
@@ -119,22 +150,40 @@ function rowEntries(rows: readonly StoryRow[], open: OpenExchange | null, causes
   if (open === null) return rows.map(entryOf);
 
   const own = rows.findLast(({ first }) => first === open.first);
-  const opened: Entry = { kind: 'open', key: `open ${open.first}`, event: open.first, open, row: own };
+  const opened = { kind: 'open', key: `open ${open.first}`, event: open.first, open, row: own, lead: null, result } as const;
   const others = rows.filter((row) => row !== own);
-  if (own?.last.sequence.topic !== 'election' || (!open.isAtCursor && causes.length > 0)) return [...others.map(entryOf), opened];
+  if (own?.last.sequence.topic !== 'election') return [...others.map(entryOf), opened];
 
-  const reasons = listReasons(others, own);
-  const listed = others.filter((row) => !reasons.includes(row) && (!open.isAtCursor || row.first < open.first));
-  return [...listed.map(entryOf), { kind: 'reasons', key: `reasons ${open.first}`, event: open.first, rows: reasons }, opened];
+  // An election that lacks a quorum begins long before the repair that lets it finish.
+  const event = Math.max(open.first, others.findLast((row) => isAction(row) && row.event < own.event)?.event ?? 0);
+  if (!open.isAtCursor && causes.length > 0) return [...others.map(entryOf), { ...opened, event }];
+
+  const reasons = listReasons(others, event, own.last);
+  const rest = others.filter((row) => !reasons.includes(row) && (!open.isAtCursor || row.first <= event));
+  const previous = rest.findLast((row) => row.event <= event);
+  const action = previous !== undefined && isAction(previous) ? previous : null;
+  return [...rest.filter((row) => row !== action).map(entryOf), { ...opened, event, lead: { action, reasons } }];
 }
 
 /** Clients may lose their connections before any server notices, so the rows that lead right up to a takeover count too. */
-function listReasons(rows: readonly StoryRow[], { first, last }: StoryRow): StoryRow[] {
+function listReasons(rows: readonly StoryRow[], start: number, last: Step): StoryRow[] {
   const end = last.facts.kind === 'established' ? last.event : Infinity;
-  const before = rows.filter((row) => row.first < first && row.event < first);
-  const leadUp = before.slice(before.findLastIndex(({ quoted }) => quoted.sequence.topic !== 'connection') + 1).slice(1 - REASONS_MAX);
-  const during = rows.filter((row) => row.first >= first && row.event < end && isReason(row));
-  return [...leadUp, ...during].slice(0, REASONS_MAX);
+  const before = rows.filter((row) => row.first <= start && row.event <= start && row.quoted.sequence.first !== last.sequence.first);
+  const leadUp = before.slice(before.findLastIndex(({ quoted }) => quoted.sequence.topic !== 'connection') + 1);
+  const during = rows.filter((row) => row.first >= start && row.event < end && isReason(row));
+
+  const topicsOf = (some: readonly StoryRow[]): string[] => [...new Set(some.map(reasonTopic))];
+  const topics = [...new Set([...topicsOf(leadUp).slice(1 - REASONS_MAX), ...topicsOf(during)])].slice(0, REASONS_MAX);
+  return [...leadUp, ...during].filter((row) => topics.includes(reasonTopic(row)));
+}
+
+/** Reasons with the same topic share a sentence. */
+export function reasonTopic({ key, quoted: { facts } }: StoryRow): string {
+  return facts.kind === 'event' && facts.loss !== undefined ? facts.loss.cause : key;
+}
+
+function isAction({ last }: StoryRow): boolean {
+  return last.facts.kind === 'fault';
 }
 
 function isReason({ quoted: { facts, sequence } }: StoryRow): boolean {

@@ -1,5 +1,5 @@
 /** Folds the phases that a chart has finished, to make room for the current one. It imports only types, because the page loads it. */
-import type { ChartRow } from './view-model.ts';
+import type { ChartRow, SequenceChart } from './view-model.ts';
 
 /** The rows of a phase, from its heading at `from` up to `to`. */
 export interface FinishedPhase {
@@ -9,14 +9,18 @@ export interface FinishedPhase {
   readonly gist: string;
 }
 
-/** Oldest first, which is the order in which they fold. */
-export function listFinishedPhases(rows: readonly ChartRow[]): FinishedPhase[] {
+/** Lists them in the order in which they fold: Discovery first, and then the oldest. A takeover keeps its deciding votes the longest. */
+export function listFinishedPhases(rows: readonly ChartRow[], chartKind: SequenceChart['kind']): FinishedPhase[] {
   const headings = rows.flatMap(({ kind, tense }, i) => (kind === 'phase' && tense !== 'future' ? i : []));
   const end = rows.every(({ tense }) => tense === 'past') ? rows.length : undefined;
-  return headings.flatMap((from, i) => {
+  const finished = headings.flatMap((from, i) => {
     const to = headings[i + 1] ?? end ?? from;
     const own = rows.slice(from + 1, to);
     const outcome = own.findLast(({ kind }) => kind === 'quorum');
     return own.length === 0 ? [] : { from, to, gist: outcome?.detail ?? '' };
   });
+
+  const votes = chartKind === 'takeover' ? rows.findLastIndex(({ phase }) => phase === 'election' || phase === 'again') : -1;
+  const rank = ({ from }: FinishedPhase): number => Number(from === votes) - Number(rows[from]?.phase === 'discovery');
+  return finished.sort((a, b) => rank(a) - rank(b));
 }

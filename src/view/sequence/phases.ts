@@ -30,7 +30,7 @@ export function withPhases(rows: readonly Row[], exchange: Exchange, end: Moment
     const found = result.findIndex((row) => row.at > at || (row.at === at && row.kind === 'message'));
     const place = found === -1 ? result.length : found;
     const event = result[place]?.event ?? end.event;
-    result.splice(place, 0, makeRow('phase', { event, at }, PHASE_WORDS[phase], { durationUs }));
+    result.splice(place, 0, makeRow('phase', { event, at }, PHASE_WORDS[phase], { durationUs, phase }));
   }
 
   // The phases end when the leader serves, although a straggler may still be waiting.

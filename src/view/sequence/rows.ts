@@ -1,5 +1,5 @@
 /** A chart's rows, before they're placed on its lines. */
-import type { RowWords } from '../../text/sequence-rows.ts';
+import type { PHASE_WORDS, RowWords } from '../../text/sequence-rows.ts';
 import { timeSpanText } from '../../text/time.ts';
 import type { Message } from '../record/transcript.ts';
 import type { Moment } from './exchange.ts';
@@ -9,6 +9,8 @@ export type RowKind = 'message' | 'quorum' | 'wait' | 'fault' | 'fact' | 'phase'
 /** A row is placed where its first message was sent, or where its wait ended. */
 export interface Row extends Moment {
   readonly kind: RowKind;
+  /** Set for the heading of one of Zab's phases. */
+  readonly phase?: keyof typeof PHASE_WORDS;
   readonly name: string;
   readonly detail: string;
   readonly messages: readonly Message[];

@@ -37,6 +37,7 @@ export type LineState = 'up' | 'down' | 'logged' | 'applied';
 export interface ChartRow {
   readonly key: string;
   readonly kind: RowKind;
+  readonly phase: Row['phase'];
   readonly event: number;
   readonly name: string;
   readonly detail: string;
@@ -102,6 +103,7 @@ export function sequenceChart(whole: Exchange, source: ChartSource, unfolded: re
     return {
       key: row.key,
       kind: row.kind,
+      phase: row.phase,
       event: row.event,
       name: row.name,
       detail: row.detail,

@@ -11,14 +11,14 @@ import type { SequenceLayout } from '../../../src/view/sequence/layout.ts';
 interface Props {
   readonly chart: SequenceChart;
   readonly layout: SequenceLayout;
-  readonly isBesideCard: boolean;
+  readonly surroundings: string;
   readonly onGo: (event: number) => void;
   readonly onToggle: (key: string) => void;
 }
 
 const canFold = ({ fold }: ChartRow): boolean => fold === 'folded' || fold === 'unfolded';
 
-export function SequenceRows({ chart: { rows, lines, event }, layout, isBesideCard, onGo, onToggle }: Props): ReactElement {
+export function SequenceRows({ chart: { kind, rows, lines, event }, layout, surroundings, onGo, onToggle }: Props): ReactElement {
   const id = useId();
   const list = useRef<HTMLDivElement>(null);
   // Rows can share an event, so the cursor alone doesn't say which one the keyboard is on.
@@ -28,12 +28,15 @@ export function SequenceRows({ chart: { rows, lines, event }, layout, isBesideCa
   const active = chosenIndex === -1 ? Math.max(0, current) : chosenIndex;
 
   // A click on a folded phase goes there, which unfolds it.
-  const finished = listFinishedPhases(rows);
-  const content = [event, rows.length, finished.length, layout.width, useSize(list).width, innerHeight, isBesideCard].join();
-  const folded = finished.slice(0, useFittingLevel(list, content, finished.length));
+  const finished = listFinishedPhases(rows, kind);
+  const { width, height } = useSize(list);
+  const content = [event, rows.length, finished.length, layout.width, width, height, innerHeight, surroundings].join();
+  // At the first level, nothing folds yet, but what's around the chart gives up what it can spare.
+  const level = useFittingLevel(list, content, finished.length + 1);
+  const folded = finished.slice(0, Math.max(0, level - 1));
 
   // Another exchange needs scrolling too, even if its current row has the same index.
-  useEffect(() => reveal(list.current, Math.max(0, current)), [current, event, folded.length]); // oxlint-disable-line react/exhaustive-effect-dependencies
+  useEffect(() => reveal(list.current, Math.max(0, current)), [current, event, level]); // oxlint-disable-line react/exhaustive-effect-dependencies
 
   const go = (row: ChartRow): void => {
     setChosen(row.key);
@@ -58,6 +61,7 @@ export function SequenceRows({ chart: { rows, lines, event }, layout, isBesideCa
       tabIndex={0}
       aria-label={SEQUENCE_TEXT.rows}
       aria-activedescendant={rows.length === 0 ? undefined : `${id}-${active}`}
+      data-tight={level > 0 || undefined}
       onKeyDown={onKeyDown}
       onBlur={() => setChosen(null)}
     >

@@ -34,13 +34,13 @@ interface Props extends LiveChart {
   readonly inside?: 'story' | 'inspect' | undefined;
   /** The first event of the row in Story that it opens from. */
   readonly first?: number;
-  /** Whether a result card takes some of its room. */
-  readonly isBesideCard?: boolean;
+  /** Must change whenever the room that's left for it may have grown. */
+  readonly surroundings?: string;
   /** They go beside the title. */
   readonly children?: ReactNode;
 }
 
-export function SequenceView({ result, toggle, inside, first, isBesideCard = false, children }: Props): ReactElement {
+export function SequenceView({ result, toggle, inside, first, surroundings = '', children }: Props): ReactElement {
   const { chart = null, seen = 0 } = result ?? {};
   const box = useRef<HTMLDivElement>(null);
   const { width } = useSize(box);
@@ -63,7 +63,7 @@ export function SequenceView({ result, toggle, inside, first, isBesideCard = fal
             <LineNames lines={chart.lines} layout={layout} />
             {chart.kind === 'takeover' || chart.kind === 'rejoin' ? <SaveKey rows={chart.rows} /> : <BarKey />}
           </div>
-          <SequenceRows chart={chart} layout={layout} isBesideCard={isBesideCard} onGo={go} onToggle={toggle} />
+          <SequenceRows chart={chart} layout={layout} surroundings={surroundings} onGo={go} onToggle={toggle} />
         </>
       )}
     </div>

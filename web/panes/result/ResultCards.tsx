@@ -5,14 +5,13 @@ import type { FaultResult } from '../../../src/view/live/fault-results.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
 import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
-import { refreshFrame } from '../../run/controller.ts';
 import { showStory } from '../../run/navigate.ts';
 import { OUTSIDE_FRAMES, useQuery } from '../../run/use-query.ts';
-import { getState, update, useStore } from '../../store/store.ts';
+import { getState, useStore } from '../../store/store.ts';
 import * as words from '../../text/fault-result.ts';
 import type { ResultExplanation } from '../../worker/live/result-replays.ts';
 import { canCarryRunOn, huntFromHere, replaySlowly, saveAsTest, undoFaults, varyRun } from './actions.ts';
-import { idOf, openResultOf } from './open-result.ts';
+import { chooseResult, idOf, openResultOf, violatedBy } from './open-result.ts';
 import { Replays } from './Replays.tsx';
 import { CauseList } from './ResultCauses.tsx';
 import { showTakeover } from '../../run/show-exchange.ts';
@@ -21,12 +20,6 @@ import { useCauses } from './use-causes.ts';
 import { faultsText, foldedFaultsText, situationText } from '../../text/injected-faults.ts';
 
 const { RESULT_TEXT } = words;
-
-function choose(open: number): void {
-  update((draft) => void (draft.resultChoice = { latest: idOf(getState().live.results.at(-1)), open }));
-  // The timeline reaches back to an open card's fault.
-  refreshFrame();
-}
 
 /**
  * The results outside Story. In a small window, the open card covers the pane (`overlay`), and an embedded list of events has only the `rows`. A
@@ -49,7 +42,9 @@ export function ResultCards({ shows }: { readonly shows: 'all' | 'overlay' | 'ro
       {folded.length > 0 && (
         <ul aria-label={RESULT_TEXT.earlier}>
           {folded.map((result) => (
-            <ResultRow key={idOf(result)} result={result} opensStory={shows === 'folded'} />
+            <li key={idOf(result)}>
+              <ResultRow result={result} opensStory={shows === 'folded'} />
+            </li>
           ))}
         </ul>
       )}
@@ -67,20 +62,32 @@ export function ResultSummary({ result }: { readonly result: FaultResult }): Rea
   );
 }
 
-export function ResultRow({ result, opensStory = false }: { readonly result: FaultResult; readonly opensStory?: boolean }): ReactElement {
+interface RowProps {
+  readonly result: FaultResult;
+  readonly opensStory?: boolean;
+  /** Story's latest result also says whether anything was lost. Below its takeover, it needn't name the faults again. */
+  readonly form?: 'earlier' | 'latest' | 'takeover';
+}
+
+export function ResultRow({ result, opensStory = false, form = 'earlier' }: RowProps): ReactElement {
+  const violated = useStore((state) => violatedBy(state, result));
+  const [before, figure, after] = words.impactText(result);
   const unfold = (): void => {
-    choose(idOf(result));
+    chooseResult(idOf(result));
     if (opensStory) showStory(getState().explanation === null ? 'violation' : 'steps');
   };
+
   return (
-    <li>
-      <button type="button" className="result-row" onClick={unfold}>
-        <span>
-          <b title={faultsText(result)}>{foldedFaultsText(result)}</b> {words.impactText(result).join('')}
-        </span>
-        <Icon name="right" size={12} />
-      </button>
-    </li>
+    <button type="button" className="result-row" data-form={form} onClick={unfold}>
+      <span>
+        {form !== 'takeover' && <b title={faultsText(result)}>{foldedFaultsText(result)} </b>}
+        {before}
+        {form === 'takeover' ? <b>{figure}</b> : figure}
+        {after} {form !== 'earlier' && <span>{words.safetyText(result, violated)}</span>}
+      </span>{' '}
+      {form === 'takeover' && RESULT_TEXT.details}
+      <Icon name="right" size={12} />
+    </button>
   );
 }
 
@@ -104,7 +111,7 @@ interface CardProps {
 }
 
 export function ResultCard({ result, why, onWhy, children }: CardProps): ReactElement {
-  const violated = useStore(({ invariants: { first } }) => (first !== null && first.event <= result.event ? first.id : null));
+  const violated = useStore((state) => violatedBy(state, result));
   const canCarryOn = useStore(canCarryRunOn);
   const canUndo = result.faults[0].isClick;
   const canHunt = useStore(({ invariants }) => invariants.first === null);
@@ -119,7 +126,7 @@ export function ResultCard({ result, why, onWhy, children }: CardProps): ReactEl
         {children}
         <MoreBelow />
       </section>
-      <Button variant="plain" className="result-close" icon="x" label={RESULT_TEXT.close} onPress={() => choose(0)} />
+      <Button variant="plain" className="result-close" icon="x" label={RESULT_TEXT.close} onPress={() => chooseResult(0)} />
       <div className="result-actions">
         <Button variant="primary" aria-expanded={why !== undefined} onPress={onWhy}>
           {RESULT_TEXT.why}

@@ -70,7 +70,12 @@ export const PastRow = memo(({ row, reason, isCurrent, isStop }: PastProps): Rea
   const place = isCurrent && last.facts.kind === 'process' ? last.facts.place : null;
 
   return (
-    <li className="story-row" data-present={isCurrent || undefined} data-cause={reason !== '' || undefined}>
+    <li
+      className="story-row"
+      data-present={isCurrent || undefined}
+      data-cause={reason !== '' || undefined}
+      data-action={quoted.facts.kind === 'fault' || undefined}
+    >
       <Summary
         margin={timeOf(row)}
         isStop={isStop}
@@ -160,11 +165,6 @@ export const UpcomingRow = memo(({ step, isStop }: { readonly step: Step; readon
     </li>
   );
 });
-
-export function ReasonsRow({ rows }: { readonly rows: readonly StoryRow[] }): ReactElement {
-  const run = useStore((state) => state.run);
-  return <li className="story-reasons">{rows.map((row) => rowText(row, run)).join(' ')}</li>;
-}
 
 export function CauseRow({ cause }: { readonly cause: ResultCause }): ReactElement {
   return (

@@ -1,5 +1,6 @@
 /** The story's rows: the past with its results, the present, and what's still to come. It's one tab stop, and the arrow keys move within it. */
-import { lazy, Suspense, useMemo, useRef, useState, type KeyboardEvent, type ReactElement, type ReactNode } from 'react';
+import { lazy, Suspense, useMemo, useRef, useState, type KeyboardEvent, type ReactElement, type ReactNode, type RefObject } from 'react';
+import type { FaultResult } from '../../../src/view/live/fault-results.ts';
 import type { Step } from '../../../src/view/live/steps.ts';
 import { listStoryRows } from '../../../src/view/live/story-rows.ts';
 import { goToStep } from '../../run/next-step.ts';
@@ -12,14 +13,15 @@ import { hasCaptionInBar } from '../../store/visible-panes.ts';
 import { STARTING_TEXT } from '../../text/page.ts';
 import { STORY_TEXT } from '../../text/story.ts';
 import { ResultAnnouncement, ResultCard, ResultRow } from '../result/LazyResults.tsx';
-import { idOf, openResultOf } from '../result/open-result.ts';
+import { chooseResult, idOf, openResultOf } from '../result/open-result.ts';
 import { useCauses } from '../result/use-causes.ts';
 import { Caption } from '../timeline/Caption.tsx';
 import { chartedRow, chartedStep, lastNumberedEvent, openStep } from './contents.ts';
 import { DemonstrationOffer } from './Demonstrations.tsx';
 import { EndRow, GuideConclusion } from './EndRow.tsx';
-import { findLastingTakeover, listEntries, type Entry, type StoryContents } from '../../../src/view/live/story-entries.ts';
-import { CauseRow, FailureRow, PastRow, PointRow, PrintRow, ReasonsRow, UpcomingRow } from './Rows.tsx';
+import { listEntries, type Entry, type StoryContents } from '../../../src/view/live/story-entries.ts';
+import { CauseRow, FailureRow, PastRow, PointRow, PrintRow, UpcomingRow } from './Rows.tsx';
+import { useOpenParts, useRoomForBoth, type OpenParts } from './use-open-parts.ts';
 import { usePresentInView } from './use-present-in-view.ts';
 import { ViolationSteps } from './violation-parts.ts';
 
@@ -30,41 +32,41 @@ const NO_CAUSES = [] as const;
 /** `children` go above the rows, and scroll away with them. */
 export function StoryList({ children }: { readonly children: ReactNode }): ReactElement {
   const violation = useStore(toldViolation);
-  const earlier = useStore((state) => (lastNumberedEvent(state) === 0 ? state.live.progress.earlier : 0));
   const current = useStore(openStep);
-  const open = useStore(openResultOf);
-  const [explained, setExplained] = useState(0);
-  const isExplained = open !== null && idOf(open) === explained;
-  const answer = useCauses(isExplained ? open : null);
-  const contents = useContents();
-  const hasOwnStory = useStore((state) => state.run?.hasPrograms === true || lastNumberedEvent(state) > 0);
-  // With several faults, Why? first has to say on the card which of them were needed.
-  const mayLast = isExplained ? open.faultCount === 1 : !hasOwnStory;
-  const isEarlierCardOpen = open !== null && idOf(open) !== idOf(contents.results.at(-1));
-  const opened = contents.open ?? (mayLast && !isEarlierCardOpen ? findLastingTakeover(contents) : null);
-  const entries = listEntries({ ...contents, open: opened, causes: answer?.causes ?? NO_CAUSES });
-
   const box = useRef<HTMLElement>(null);
   const content = useRef<HTMLDivElement>(null);
-  const numbered = useStore(({ explanation, cursor }) => explanation?.steps.findLast(({ event }) => event <= cursor.event)?.number);
-  const pastCount = entries.findIndex(({ kind }) => kind === 'caption');
-  // Playback doesn't scroll a chart away for the steps that follow it, but Next does.
-  const isAtLaterStep = useStore((state) => !isRunPlaying(state) && chartedRow(state) === 0 && current?.event === state.cursor.event);
-  const isOnChart = opened !== null && !isAtLaterStep;
-  const moment = isOnChart ? [opened.first, isExplained] : [current?.event, pastCount, numbered];
-  usePresentInView(box, content, [...moment, open && idOf(open)].join(), isOnChart);
+  const contents = useContents();
+  const [explained, setExplained] = useState(0);
+  const parts = useOpenParts(contents, explained, useRoomForBoth(box, content));
+  const { chart, card, isExplained } = parts;
+  const answer = useCauses(isExplained ? card : null);
+  const entries = listEntries({ ...contents, open: chart, causes: answer?.causes ?? NO_CAUSES });
+  useStoryInView(box, content, entries, parts);
 
-  const stop =
-    entries.find(({ kind }) => kind === 'open') ??
-    entries.findLast(({ kind }) => kind === 'row') ??
-    entries.find(({ kind }) => kind === 'upcoming');
+  const stop = findTabStop(entries);
+  const isOpen = (result: FaultResult): boolean => card !== null && idOf(card) === idOf(result);
+  const toggleWhy = (result: FaultResult): void => {
+    chooseResult(idOf(result));
+    setExplained(isExplained ? 0 : idOf(result));
+  };
+  const renderResult = (result: FaultResult, isBelowChart: boolean): ReactElement => {
+    if (isOpen(result)) return <ResultCard result={result} why={isExplained ? answer : undefined} onWhy={() => toggleWhy(result)} />;
+    const form = result === contents.results.at(-1) ? 'latest' : 'earlier';
+    return <ResultRow result={result} form={isBelowChart ? 'takeover' : form} />;
+  };
   const renderEntry = (entry: Entry): ReactElement => {
+    if (entry.kind === 'open') {
+      return (
+        <OpenRow open={entry.open} row={entry.row} lead={entry.lead} list={box}>
+          {entry.result && <Suspense>{renderResult(entry.result, true)}</Suspense>}
+        </OpenRow>
+      );
+    }
     if (entry.kind !== 'result')
       return <EntryView entry={entry} current={contents.open === null ? current : null} isStop={entry === stop} />;
-    if (open === null || idOf(open) !== idOf(entry.result)) return <ResultRow result={entry.result} />;
     return (
-      <li className="story-result" data-present>
-        <ResultCard result={open} why={isExplained ? answer : undefined} onWhy={() => setExplained(isExplained ? 0 : idOf(open))} />
+      <li className="story-result" data-present={isOpen(entry.result) || undefined}>
+        {renderResult(entry.result, false)}
       </li>
     );
   };
@@ -73,11 +75,7 @@ export function StoryList({ children }: { readonly children: ReactNode }): React
     <section className="story-list" ref={box} aria-label={STORY_TEXT.rows}>
       <div ref={content}>
         {children}
-        {earlier > 0 && (
-          <button type="button" className="link story-note" onClick={() => goToStep(earlier)}>
-            {STORY_TEXT.earlier}
-          </button>
-        )}
+        <EarlierSteps />
         {violation !== null && <ViolationSteps explanation={violation} />}
         {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- It handles the keys of its buttons. */}
         <ol className="story-rows" onKeyDown={moveFocus}>
@@ -90,6 +88,42 @@ export function StoryList({ children }: { readonly children: ReactNode }): React
       <ResultAnnouncement />
     </section>
   );
+}
+
+function EarlierSteps(): ReactElement | null {
+  const earlier = useStore((state) => (lastNumberedEvent(state) === 0 ? state.live.progress.earlier : 0));
+  if (earlier === 0) return null;
+
+  return (
+    <button type="button" className="link story-note" onClick={() => goToStep(earlier)}>
+      {STORY_TEXT.earlier}
+    </button>
+  );
+}
+
+function findTabStop(entries: readonly Entry[]): Entry | undefined {
+  return (
+    entries.find(({ kind }) => kind === 'open') ??
+    entries.findLast(({ kind }) => kind === 'row') ??
+    entries.find(({ kind }) => kind === 'upcoming')
+  );
+}
+
+function useStoryInView(
+  box: RefObject<HTMLElement | null>,
+  content: RefObject<HTMLElement | null>,
+  entries: readonly Entry[],
+  { chart, card, isExplained }: OpenParts,
+): void {
+  const current = useStore(openStep);
+  const numbered = useStore(({ explanation, cursor }) => explanation?.steps.findLast(({ event }) => event <= cursor.event)?.number);
+  const pastCount = entries.findIndex(({ kind }) => kind === 'caption');
+
+  // Playback doesn't scroll a chart away for the steps that follow it, but Next does.
+  const isAtLaterStep = useStore((state) => !isRunPlaying(state) && chartedRow(state) === 0 && current?.event === state.cursor.event);
+  const isOnChart = chart !== null && !isAtLaterStep;
+  const moment = isOnChart ? [chart.first, chart.isAtCursor, isExplained] : [current?.event, pastCount, numbered];
+  usePresentInView(box, content, [...moment, card && idOf(card)].join(), isOnChart);
 }
 
 /** A violation's numbered steps stand for everything up to their last one, which is also the end. */
@@ -119,7 +153,7 @@ function lastReachedMark({ outline, outlook, cursor }: State): number {
 }
 
 interface EntryProps {
-  readonly entry: Exclude<Entry, { readonly kind: 'result' }>;
+  readonly entry: Exclude<Entry, { readonly kind: 'result' | 'open' }>;
   readonly current: Step | null;
   /** Whether the Tab key stops at it. */
   readonly isStop: boolean;
@@ -132,10 +166,6 @@ function EntryView({ entry, current, isStop }: EntryProps): ReactElement {
       const isCurrent = first === current?.sequence.first && (last.event === current.event || last.isAside === true);
       return <PastRow row={entry.row} reason={entry.reason} isCurrent={isCurrent} isStop={isStop} />;
     }
-    case 'open':
-      return <OpenRow open={entry.open} row={entry.row} />;
-    case 'reasons':
-      return <ReasonsRow rows={entry.rows} />;
     case 'cause':
       return <CauseRow cause={entry.cause} />;
     case 'failure':
@@ -174,7 +204,7 @@ function TimingCaveat(): ReactElement | null {
 
 function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-  const buttons = [...event.currentTarget.querySelectorAll<HTMLElement>('.story-row button')];
+  const buttons = [...event.currentTarget.querySelectorAll<HTMLElement>('.story-row button:not(.story-result *)')];
   const index = buttons.findIndex((button) => button === event.target);
   if (by === undefined || index === -1) return;
 

@@ -6,11 +6,11 @@ import { useSize } from '../../browser/use-size.ts';
 const AHEAD_SHARE = 0.3;
 /** Room for two rows before the open one. */
 const BEHIND_PX = 52;
-/** Room for an ordinary chart, and for a takeover's with its card. */
+/** Room for an ordinary chart, and for a takeover's with its reasons and its card. */
 const CHART_PX = 520;
-const TAKEOVER_PX = 740;
-/** Room for a takeover's reasons, and for one row before them. */
-const BEFORE_CHART_PX = 88;
+const TAKEOVER_PX = 900;
+/** Room for the caption below a chart. */
+const CAPTION_PX = 48;
 
 /** Scrolls whenever `moment` changes. A mere change of size doesn't take a reader away from where they've scrolled. */
 export function usePresentInView(
@@ -42,18 +42,32 @@ function topIn(box: HTMLElement, element: Element): number {
   return element.getBoundingClientRect().top - box.getBoundingClientRect().top + box.scrollTop;
 }
 
-/** A chart gets its room at once, so that nothing moves while it grows. Its card stays in view, and no row above it is cut. */
+/** No row above the chart is cut. Its result stays in view, even if that hides the chart's top. */
 function scrollToChart(box: HTMLElement, chart: Element): void {
   const top = topIn(box, chart);
-  const spare = Math.min(BEFORE_CHART_PX, box.clientHeight - parseFloat(getComputedStyle(chart).maxHeight));
-  const needed = Math.max(chart.clientHeight, chart.matches('.story-reasons + *') ? TAKEOVER_PX : CHART_PX);
-  const forChart = Math.min(top - spare, Math.max(box.scrollTop, top + needed - box.clientHeight));
+  const isTakeover = chart.matches(':has(> .story-reasons)');
+  const forChart = chart.matches('[data-lasting]') && !isTakeover ? topAtRest(box, chart) : topForGrowth(box, chart, isTakeover);
 
-  const card = box.querySelector('.story-open + .story-result');
-  const forCard = card === null ? 0 : topIn(box, card) + Math.min(0, card.clientHeight - box.clientHeight);
-  const wanted = Math.max(forChart, forCard);
+  const forResult = chart.matches(':has(> .story-result)') ? top + chart.clientHeight - box.clientHeight : 0;
+  const wanted = Math.max(forChart, forResult);
   const edges = [0, ...[...box.querySelectorAll('.story-rows > li')].map((row) => topIn(box, row))];
   box.scrollTop = edges.find((edge) => edge >= wanted - 1 && edge <= top) ?? wanted;
+}
+
+/** A chart gets its room at once, so that nothing moves while it grows. */
+function topForGrowth(box: HTMLElement, chart: Element, isTakeover: boolean): number {
+  const top = topIn(box, chart);
+  const spare = Math.max(0, box.clientHeight - parseFloat(getComputedStyle(chart).maxHeight));
+  const needed = Math.max(chart.clientHeight, isTakeover ? TAKEOVER_PX : CHART_PX);
+  return Math.min(top - spare, Math.max(box.scrollTop, top + needed - box.clientHeight));
+}
+
+/** The whole chart comes first, then the action that it answers, and then the caption. */
+function topAtRest(box: HTMLElement, chart: Element): number {
+  const top = topIn(box, chart);
+  const least = Math.min(top, top + chart.clientHeight - box.clientHeight);
+  const action = [...box.querySelectorAll('[data-action]')].at(-1) ?? chart;
+  return Math.max(least, Math.min(least + CAPTION_PX, topIn(box, action)));
 }
 
 /** Scrolls as little as it takes to show the present and a bit of the future. If that doesn't fit, the current sentence comes first. */
