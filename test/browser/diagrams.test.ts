@@ -55,6 +55,8 @@ suite('browser', findChromium(), (chromium) => {
       await openCard(page);
       await page.getByRole('button', { name: /The servers elected/ }).click();
       await page.getByRole('button', { name: /s1 takes over from s3/ }).waitFor();
+      // Discovery is the first phase to fold, and going there unfolds it.
+      await page.getByRole('treeitem', { name: /^Discovery/ }).click();
       await page.getByRole('treeitem', { name: /LEADERINFO/ }).click();
       await page.getByRole('treeitem', { name: /LEADERINFO/, selected: true }).waitFor();
       expect(await page.locator('.sequence-rows').evaluate((list) => list.scrollHeight - list.clientHeight)).toBe(0);
