@@ -52,7 +52,7 @@ test.for([
 
 test("GitHub ignores workflow commands in a student's text", async () => {
   const { out } = await grade(folderWith({ 'vote.ts': MARKUP }), '--github');
-  expect(out).toMatch(/^::stop-commands::(\S+)\n[\s\S]*##\[error\][\s\S]*\n::\1::\n::notice /);
+  expect(out).toMatch(/^::stop-commands::(\S+)\n[\s\S]*##\[error\][\s\S]*\n::\1::\n::warning .*\n::notice /);
 });
 
 test('a Moodle worksheet holds one lab, escapes HTML, and lists missing files', async () => {
