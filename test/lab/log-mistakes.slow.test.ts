@@ -1,6 +1,8 @@
 // Every classic mistake loses the step that is named for it, and correct solutions lose nothing.
 
 import { expect, test } from 'vitest';
+import { checkProgram, type RerunFilter } from '../../src/lab/replicated-log/check-program.ts';
+import { gradeLogSteps, LOG_LAB } from '../../src/lab/replicated-log/log-lab.ts';
 import {
   generateRunPlan,
   PRACTICE_SEEDS,
@@ -11,10 +13,13 @@ import {
 import { executePlan } from '../../src/lab/replicated-log/run.ts';
 import type { RunOutcome } from '../../src/lab/replicated-log/state.ts';
 import { FIRST_SEARCH_SEED } from '../../src/lab/replicated-log/search/cases.ts';
+import { FIRST_SIZED_SEED, measuringSeeds, sizedSeeds } from '../../src/lab/replicated-log/sized-runs.ts';
+import { CONSTANTS, describeConstants, withConstants } from './log/constants.ts';
 import { CORRECT } from './log/correct.ts';
-import { edited, RAFT, WITHOUT_NO_OP } from './log/edits.ts';
+import { edited, PAXOS, RAFT, WITHOUT_NO_OP, ZAB, ZAB_PHASES } from './log/edits.ts';
 import { inProcess } from './log/in-process.ts';
 import { MISTAKES } from './log/mistakes.ts';
+import { finish } from './log/search.ts';
 import { storyText } from './log/story-text.ts';
 import { UNSAVED_CHANGES } from './log/unsaved-changes.ts';
 import { everyNth, sampleWhere } from '../support/sample.ts';
@@ -36,6 +41,90 @@ test.for(MISTAKES.map(({ step, name, source }) => [step, name, source] as const)
   expect(violation).toBeDefined();
   // An exception would mean that the variant is broken rather than wrong.
   expect(violation?.rule).not.toBe('I/O protocol');
+});
+
+/** The seeds of a step's measuring run, and of the scripts that it sizes for this program. */
+function seedsSizedFor(source: string, step: number): number[] {
+  return measuringSeeds(step, 0).flatMap((seed) => [
+    seed,
+    ...sizedSeeds(executePlan(generateRunPlan(step, seed), inProcess(source)), 0, 1),
+  ]);
+}
+
+const PARTIAL_BATCH = MISTAKES.find(({ name }) => name === 'Raft commits past the last entry of a partial batch')!;
+
+const VARIED_MISTAKES = MISTAKES.flatMap((mistake) =>
+  CONSTANTS
+    // With larger batches and a no-op, this one is among the correct solutions.
+    .filter(({ batch, hasNoOp }) => !(mistake.name.endsWith('one entry at a time') && batch > 1 && hasNoOp))
+    .map((constants) => [mistake.name, describeConstants(constants), mistake.step, withConstants(mistake.source, constants)] as const),
+);
+
+test.for(everyNth(VARIED_MISTAKES, 50))('a script catches: %s, with %s', ([, , ownStep, source]) => {
+  const fails = (step: number): boolean =>
+    (firstFailure(source, step, scriptedSeeds(step)) ?? firstFailure(source, step, seedsSizedFor(source, step))) !== null;
+
+  // Other constants can hide a mistake from its own step, but it still has to cost points.
+  expect([...new Set([ownStep, 5, 6])].some(fails)).toBe(true);
+});
+
+// These batches are nearly as long as the log ever gets, so a size that's slightly off misses the mistake.
+test.for([
+  { batch: 49, threshold: 50, hasNoOp: false },
+  { batch: 98, threshold: 100, hasNoOp: true },
+  { batch: 128, threshold: Infinity, hasNoOp: true },
+])('a sized script catches a commit past a batch of $batch, with compaction after $threshold', (constants) => {
+  const source = withConstants(PARTIAL_BATCH.source, constants);
+  expect(firstFailure(source, 6, seedsSizedFor(source, 6).slice(1))?.violation?.rule).toBe('state machine safety');
+});
+
+test('a grade includes the sized scripts, and their seed repeats the same script after an edit', () => {
+  const grade = (source: string, rerun: RerunFilter) => {
+    const programs = inProcess(source);
+    const lab = { ...LOG_LAB, steps: [{ step: 6, points: 25 }] };
+    return finish(checkProgram({ used: programs, fresh: programs }, lab, 0, 1, rerun));
+  };
+
+  const failed = grade(withConstants(PARTIAL_BATCH.source, { batch: 32, threshold: 50, hasNoOp: true }), { isBrief: true });
+  const { plan } = failed.failed[0]!;
+  expect(plan.seed).toBeGreaterThan(FIRST_SIZED_SEED);
+  expect(gradeLogSteps(failed)[0]).toMatchObject({ points: 0, rerun: { step: 6, seed: plan.seed } });
+
+  const retried = grade(RAFT, { seed: plan.seed });
+  expect([retried.failed, retried.shown[0]?.plan]).toEqual([[null], plan]);
+});
+
+test.for([
+  ['Raft', 57, RAFT],
+  ['Zab', 59, ZAB],
+  ['Zab in phases', 59, ZAB_PHASES],
+  ['Paxos', 59, PAXOS],
+  [
+    'Raft that sends entries only with its heartbeats',
+    57,
+    edited(RAFT, [['    for (const other of this.others) this.bring(other);\n    this.count();', '    this.count();']]),
+  ],
+] as const)('%s gets %d writes in three scripts if it compacts after 60 entries', ([, writes, original]) => {
+  const source = withConstants(original, { batch: 20, threshold: 60, hasNoOp: true });
+  const [, ...seeds] = seedsSizedFor(source, 5);
+  expect(seeds).toHaveLength(3);
+
+  const { calls, entries } = executePlan(generateRunPlan(5, seeds[0]!), inProcess(source));
+  const firstFault = entries.findIndex(({ server }) => server === -1);
+  expect(calls.filter(({ op, entry }) => op === 'put' && entry < firstFault)).toHaveLength(writes);
+});
+
+const VARIED_CORRECT = CORRECT.flatMap(({ name, source }) => [
+  [name, 'its own constants', source] as const,
+  ...CONSTANTS
+    // Its no-op is what makes it safe, and only if an older entry can't be sent without it.
+    .filter(() => !name.includes('counts old entries'))
+    .map((constants) => [name, describeConstants(constants), withConstants(source, constants)] as const),
+]);
+
+test.for(everyNth(VARIED_CORRECT, 41, 1))('%s passes the sized scripts with %s', ([, , source]) => {
+  const failures = [5, 6].map((step) => firstFailure(source, step, seedsSizedFor(source, step)));
+  expect(failures.map((each) => each && [each.plan.seed, each.violation])).toEqual([null, null]);
 });
 
 test.for(UNSAVED_CHANGES.map((each) => [each.name, each] as const))('a restart reveals: %s', ([, { step, position, source }]) => {

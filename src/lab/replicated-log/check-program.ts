@@ -3,12 +3,13 @@
  */
 import type { ProgramLab } from '../lab.ts';
 import { findFirstDifference, type RunDifference } from './nondeterminism.ts';
-import { generateRunPlan, seedsForStep } from './plan.ts';
+import { generateRunPlan, PRACTICE_SEEDS, seedsForStep } from './plan.ts';
 import type { StudentProcessProvider } from './protocol.ts';
 import { makeRuleViolation, type LogRule } from './invariants.ts';
 import { executePlan } from './run.ts';
 import { faultSeeds } from './search/cases.ts';
 import { shrinkRun } from './shrink.ts';
+import { sizedSeeds } from './sized-runs.ts';
 import type { RunOutcome } from './state.ts';
 import { requestStacks } from './source-lines.ts';
 
@@ -155,11 +156,12 @@ function* firstFailure(programCheck: ProgramCheck, step: number, suspect?: numbe
     // Step 3 is about leaders. A protocol without leaders has to pass the runs of step 4 instead.
     if (outcome.isLeaderless && step === 3) return yield* firstFailure(programCheck, 4);
     if (programCheck.remembers && !remembers) return yield* firstFailure(programCheck, step);
-    for (const [i, each] of faultSeeds(seed, outcome.points, outcome.names.length).entries()) {
-      if (remembers && i % FRESH_SEARCH_STRIDE !== 0) continue;
+
+    const searched = faultSeeds(seed, outcome.points, outcome.names.length).filter((_, i) => !remembers || i % FRESH_SEARCH_STRIDE === 0);
+    for (const each of [...searched, ...sizedSeeds(outcome, first, seeds / PRACTICE_SEEDS)]) {
       yield programCheck.done;
-      const searched = runAndConfirm(programCheck, step, each, false);
-      if (searched.violation !== null) return searched;
+      const followUp = runAndConfirm(programCheck, step, each, false);
+      if (followUp.violation !== null) return followUp;
     }
     programCheck.done += 1;
   }

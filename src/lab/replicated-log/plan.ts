@@ -10,6 +10,7 @@ import type { ScriptedRun } from './script-steps.ts';
 import { RESTART_RUNS } from './scripted-restarts.ts';
 import { SCRIPTED_RUNS } from './scripted-runs.ts';
 import { FIRST_SEARCH_SEED, recordingSeeds, SEARCH_STEP, searchRunFor } from './search/cases.ts';
+import { measuringSeeds, sizedRunFor } from './sized-runs.ts';
 import { LOG_LAB_STEPS } from './steps.ts';
 
 export interface PlannedOperation {
@@ -170,7 +171,7 @@ export const FIRST_RESTART_SEED = 15_000_000_000_000;
 const RESTART_POSITIONS = 100;
 const RESTART_ROUNDS = 1_000_000_000;
 
-/** Seeds from this one on select an instructor's schedules. */
+/** Seeds from this one on up to the sized scripts' select an instructor's schedules. */
 const FIRST_SCHEDULE_SEED = 30_000_000_000_000;
 
 /** With this many `--runs`, grading includes every kind of run at least once. */
@@ -178,7 +179,7 @@ export const PRACTICE_SEEDS = 200;
 
 /**
  * The seeds of a step's runs. The scripted ones come first, in the order in which they're defined, because their traces are the easiest to
- * read. The search comes last, and each of its seeds stands for many runs.
+ * read. The search and the run that sizes the scripts come last, and each of their seeds stands for many runs.
  */
 export function seedsForStep(step: number, first: number, seeds: number, schedules: readonly FaultSchedule[] = []): number[] {
   const from = (start: number, count: number): number[] => Array.from({ length: Math.ceil(count) }, (_, n) => start + n);
@@ -191,6 +192,7 @@ export function seedsForStep(step: number, first: number, seeds: number, schedul
     ...cycle(FIRST_SCHEDULE_SEED, schedules.filter((each) => each.step === step).length, Math.ceil(rounds)),
     ...from(first, (seeds * (LOG_LAB_STEPS[step - 1]?.share ?? 0)) / 100),
     ...(step === SEARCH_STEP ? recordingSeeds(first, rounds) : []),
+    ...measuringSeeds(step, first),
   ];
 }
 
@@ -205,6 +207,8 @@ function restartSeeds(step: number, first: number, rounds: number): number[] {
 function scriptFor(step: number, seed: number, schedules: readonly FaultSchedule[]): ScriptedRun | undefined {
   if (seed < FIRST_SCRIPTED_SEED) return undefined;
   if (seed >= FIRST_RESTART_SEED && seed < FIRST_SEARCH_SEED) return RESTART_RUNS[step]?.[seed % RESTART_POSITIONS];
+  const sized = sizedRunFor(step, seed);
+  if (sized !== null) return sized;
   const own = seed < FIRST_SCHEDULE_SEED ? [] : schedules.filter((each) => each.step === step).map(({ script }) => script);
   const scripts = own.length > 0 ? own : (SCRIPTED_RUNS[step - 1] ?? []);
   return (step === SEARCH_STEP ? searchRunFor(seed) : null) ?? scripts[seed % scripts.length];

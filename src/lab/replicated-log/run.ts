@@ -96,6 +96,7 @@ export function outcomeSoFar(run: LogRun): RunOutcome {
   const odd = firstNonLinearizableCall(history);
   const isOdd = odd !== null && (run.violation === null || run.violation.rule === 'liveness');
   const { plan, names, entries, calls, lines, isLeaderless } = run;
+  const [compaction] = run.compactions;
   return {
     plan,
     names,
@@ -107,6 +108,7 @@ export function outcomeSoFar(run: LogRun): RunOutcome {
     hash: hashText(run.hash),
     isLeaderless,
     points: run.search.recorded,
+    firstCompaction: compaction === undefined ? null : entries.indexOf(compaction),
   };
 }
 

@@ -18,8 +18,8 @@ export type ScriptCommand =
   | { readonly do: 'until'; readonly moment: FaultPoint; readonly who: readonly ScriptRole[]; readonly limitMs?: number }
   /** Goes back by this many commands if the last wait gave up. */
   | { readonly do: 'again'; readonly back: number }
-  /** Waits until these clients have all their replies. */
-  | { readonly do: 'finish'; readonly clients: readonly number[] }
+  /** Waits until these clients have all their replies, or until a server reaches `orUntil`. It gives up after `limitMs`. */
+  | { readonly do: 'finish'; readonly clients: readonly number[]; readonly orUntil?: FaultPoint; readonly limitMs?: number }
   /** Checks that leadership is stable for a while. */
   | { readonly do: 'settle' }
   /** Separates each side from the other servers, and heals all other partitions. */

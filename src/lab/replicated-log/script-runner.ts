@@ -73,7 +73,8 @@ function executeCommand(run: LogRun, cue: ScriptCommand): void {
       return;
     case 'finish': {
       const areIdle = (): boolean => clients.list.every((client, i) => !cue.clients.includes(i) || isClientIdle(client));
-      return areIdle() ? undefined : pause(run, WAIT_MAX, areIdle);
+      if (areIdle()) return;
+      return pause(run, cue.limitMs ?? WAIT_MAX, (_, moments) => areIdle() || moments.some((moment) => moment === cue.orUntil));
     }
     case 'settle':
       return checkStability(run);

@@ -53,6 +53,8 @@ export interface RunOutcome {
   readonly isLeaderless: boolean;
   /** The actions of the leader change, if this run records them for the search. */
   readonly points: readonly ActionPoint[];
+  /** Index of the first entry whose response compacts the log; null if there is none, or if the run has no script. */
+  readonly firstCompaction: number | null;
 }
 
 /** An external action with its time. `act` is executed as one event. */

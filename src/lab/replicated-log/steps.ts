@@ -19,7 +19,7 @@ export interface LogLabStep {
 }
 
 /** Part of a saved grade's key. Increase it when a change to the runs or the rules can change points, so that a class is regraded as a whole. */
-export const RUNS_REVISION = 4;
+export const RUNS_REVISION = 5;
 
 const LARGE_DISK = 1_000_000;
 const CRASH = 'crash';

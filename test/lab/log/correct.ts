@@ -42,6 +42,7 @@ const VARIANTS: Readonly<Record<string, Edits>> = {
   }\n`,
     ],
     ["    if (name === 'beat'", "    if (name === 'batch' && this.role === 'leader') this.flush();\n    if (name === 'beat'"],
+    ['    lead(this.term);\n', '    lead(this.term);\n    this.written = 0;\n'],
     ['for (let index = this.last; index > this.commit', 'for (let index = this.written; index > this.commit'],
     [
       '    const changes: Record<string, Entry | null> = {};\n',
