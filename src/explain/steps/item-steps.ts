@@ -13,17 +13,19 @@ import type { FailedCheck } from './failed-check.ts';
 import { withNextCall } from './fault-hits.ts';
 import { isUpdate, type HarmedItem } from './harmed-item.ts';
 import { callsAfter, isAction, siteOf, writeOf, type ProgramCall } from './program-calls.ts';
+import { listRepeatCauses } from './repeat-causes.ts';
 import { staleSentence } from './data-steps.ts';
 
 const GROUPS_MAX = 60;
 const MARKS_MAX = 3;
 
 export function itemSteps(evidence: ViolationEvidence, check: FailedCheck, item: HarmedItem): StepCandidate[] {
-  const calls = item.calls.filter((call) => !item.implied.has(call) || call.node !== check.node || item.effects.includes(call));
+  const causes = listRepeatCauses(evidence, item);
+  const own = item.calls.filter((call) => !item.implied.has(call) || call.node !== check.node || item.effects.includes(call));
+  const calls = unique([...own, ...causes]).sort((a, b) => a.sent.event - b.sent.event);
   const groups = groupByKey(calls, (call) => `${call.node} ${siteOf(call)} ${requestText(call)} ${resultText(call)}`).slice(-GROUPS_MAX);
 
-  const deciding = findDecidingRead(item);
-  const weightOf = (call: ProgramCall): number => Math.max(weigh(item, call), call === deciding ? STEP_WEIGHTS.direct + 2 : 0);
+  const weightOf = (call: ProgramCall): number => Math.max(weigh(item, call), causes.includes(call) ? STEP_WEIGHTS.direct + 2 : 0);
 
   return groups.flatMap((group) => {
     const [first] = group;
@@ -38,7 +40,7 @@ export function itemSteps(evidence: ViolationEvidence, check: FailedCheck, item:
       evidence,
       item,
       first,
-      Math.max(weightOf(group.find((call) => call === deciding) ?? first), check.isLate ? STEP_WEIGHTS.direct : 0),
+      Math.max(weightOf(group.find((call) => causes.includes(call)) ?? first), check.isLate ? STEP_WEIGHTS.direct : 0),
     );
     return withSentences(step, `The same happens ${group.length - 1} more times, until ${shortTimeText((group.at(-1) ?? first).sent.at)}.`);
   });
@@ -78,7 +80,9 @@ function lastTouchSentences(
 }
 
 function weigh({ hits, effects, calls, implied }: HarmedItem, call: ProgramCall): number {
-  if (effects.includes(call)) return STEP_WEIGHTS.direct + 6;
+  // Twice is enough to show a repeat, but every update counts toward a total.
+  const isSurplus = !isUpdate(call) && effects.filter((each) => siteOf(each) === siteOf(call)).indexOf(call) > 1;
+  if (effects.includes(call)) return STEP_WEIGHTS.direct + (isSurplus ? 1 : 6);
   if (hits.some((hit) => hit.call === call)) {
     const isRepeat = hits.find((hit) => siteOf(hit.call) === siteOf(call))?.call !== call;
     if (call.kind === 'request') return STEP_WEIGHTS.direct + (isRepeat ? 0 : 6);
@@ -104,22 +108,6 @@ function weigh({ hits, effects, calls, implied }: HarmedItem, call: ProgramCall)
   );
   const isLasting = write.changes.some((change) => change.kind !== 'delete' && !isEphemeralCreation(change));
   return STEP_WEIGHTS.cause + (isLasting ? 11 : 0) + (isObstacle ? 2 : 0);
-}
-
-/**
- * Returns the check that let a process repeat a write: its last request about the item before that, if it's a read. A read of what the write
- * itself changes only fetched the work.
- */
-function findDecidingRead({ calls, effects, implied }: HarmedItem): ProgramCall | undefined {
-  const repeats = effects.filter((call) => effects.some((each) => each.sent.event < call.sent.event && siteOf(each) === siteOf(call)));
-  // A total keeps a repeated update, while later repeats may only clean up.
-  const repeat = repeats.findLast(isUpdate) ?? repeats.at(-1);
-  const write = repeat && writeOf(repeat);
-  if (repeat === undefined || write === undefined) return undefined;
-
-  const before = calls.filter(({ node, end }) => node === repeat.node && end !== null && end.event <= repeat.sent.event);
-  const last = before.findLast((call) => call.kind === 'request' && (isAction(call) || !implied.has(call)));
-  return last?.kind === 'request' && !isAction(last) && !affects(write, last.operation) ? last : undefined;
 }
 
 /** Whether another call changed what this one read, before the reader's next lasting write. */

@@ -103,8 +103,14 @@ function listFixtures(calls: readonly ProgramCall[]): Set<string> {
     changes.filter(({ kind }) => kind === 'set'),
     ({ path }) => path,
   );
-  const shared = updates.filter((group) => group.length > UPDATES_MAX || !/\d/.test(group[0].path));
+  const shared = updates.filter((group) => (group.length > UPDATES_MAX && !isRecord(calls, group[0].path)) || !/\d/.test(group[0].path));
   return new Set(['', ...folders, ...shared.flatMap(([{ path }]) => path.split('/').slice(-1))]);
+}
+
+/** Whether a znode was created for a name that a message had introduced. It's that item's own, however often its state changes. */
+function isRecord(calls: readonly ProgramCall[], path: string): boolean {
+  const creation = calls.findIndex((call) => writeOf(call)?.changes.some((change) => change.kind === 'create' && change.path === path));
+  return calls.some((call, i) => i < creation && call.kind === 'peer' && valuesIn(call.message)[0] === path.split('/').at(-1));
 }
 
 /** The words with which a call may introduce items: a list for its message, or for each znode that it creates. */
@@ -125,7 +131,10 @@ function mentionsOf(call: ProgramCall): string[] {
   const paths = [...pathsOf(call.operation), ...(call.write?.changes.map(({ path }) => path) ?? [])];
   const result = call.reply?.note.result;
   const read = result?.op === 'getData' && result.data !== null ? [utf8OfBytes(result.data)].filter((text) => /\D/.test(text)) : [];
-  return [...paths.flatMap((path) => path.split('/')), ...operationsOf(call.operation).flatMap(dataOf), ...read];
+  const data = [...operationsOf(call.operation).flatMap(dataOf), ...read];
+  // A list of names is about the one that was added last.
+  const newest = data.flatMap((text) => text.match(/[^\s,;]+/g)?.slice(-1) ?? []);
+  return [...paths.flatMap((path) => path.split('/')), ...data, ...newest];
 }
 
 function operationsOf(operation: Operation): readonly Operation[] {

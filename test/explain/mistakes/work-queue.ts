@@ -16,6 +16,7 @@ interface QueueMistake {
 
 const [[PERSISTENT, CLAIM], [SEPARATE, BOOK], [UNMARKED, ACCEPT]] = FIXES;
 const NAMED = "zk.multi([{ create: `/state/${order}` }, { create: `/queue/${order}`, data: order }]).catch(ignore('NODEEXISTS'))";
+const ENQUEUE = "zk.create(`/queue/${order}`, order).catch(ignore('NODEEXISTS'))";
 const ADD = "zk.set('/balance', String(Number(text) + price), stat.version)";
 const REMOVE = 'zk.delete(`/queue/${job}`)';
 
@@ -39,14 +40,14 @@ const LOST_BOOKING_REPLY = 'lose-reply: { client: worker1, op: set, path: /balan
 const changed = (...edits: (readonly [string, string])[]): string => edited(REPAIRED, edits);
 
 const RECORDS_LATE = changed(
-  [ACCEPT, "zk.create(`/queue/${order}`, order).catch(ignore('NODEEXISTS'))"],
+  [ACCEPT, ENQUEUE],
   [`await ${BOOK}`, `if (await zk.exists(\`/state/\${job}\`)) return ${REMOVE};\n  await ${BOOK}\n  await zk.create(\`/state/\${job}\`);`],
 );
 
 export const QUEUE_MISTAKES: Readonly<Record<string, QueueMistake>> = {
   'names jobs after their orders, and keeps no record': {
     run: 'public-3',
-    source: changed([ACCEPT, "zk.create(`/queue/${order}`, order).catch(ignore('NODEEXISTS'))"]),
+    source: changed([ACCEPT, ENQUEUE]),
     tells: [
       /create \/queue\/order-3.*CONNECTIONLOSS.*commits the write anyway/,
       /set \/balance/,
@@ -147,6 +148,44 @@ export const QUEUE_MISTAKES: Readonly<Record<string, QueueMistake>> = {
     source: changed([BOOK, BOOK.replace(']);', ", { delete: '/state/' + order.text }]);")]),
     tells: [/CONNECTIONLOSS/, /delete \/state\/order-3/, /create \/state\/order-3.*second time/],
     order: 'order-3',
+  },
+  'deletes the record in a later write': {
+    run: 'hidden-sweep-2',
+    source: changed([BOOK, `${BOOK}\n  await zk.delete('/state/' + order.text);`]),
+    tells: [/set \/balance/, /delete \/state\/order-1 → ok/, /create \/state\/order-1.*second time/],
+    innocent: /created \/queue\/job-0+2/,
+    order: 'order-1',
+  },
+  'reopens a booked order': {
+    run: 'hidden-sweep-2',
+    source: changed(
+      [ACCEPT, `zk.create('/state/' + order, 'open').catch(() => zk.set('/state/' + order, 'open'));\n await ${ENQUEUE}`],
+      [
+        `await ${BOOK}`,
+        `if ((await zk.get('/state/' + job)).text !== 'open') return ${REMOVE};
+         await ${BOOK.replace(']);', ", { set: '/state/' + job, data: 'booked' }]);")}`,
+      ],
+    ),
+    tells: [/set \/state\/order-1 "booked"/, /set \/state\/order-1 "open"/, /set \/balance.*second time/],
+    order: 'order-1',
+  },
+  'looks for a repeated order only in the queue': {
+    run: 'hidden-sweep-2',
+    source: changed([`await ${ACCEPT}`, `if (!(await zk.children('/queue')).includes(order)) await ${ENQUEUE}`]),
+    tells: [/set \/balance/, /frontend: children \/queue → \[\]/, /set \/balance.*second time/],
+    order: 'order-1',
+  },
+  'adds an order to a list before it queues it': {
+    run: withFaults('setup: create /orders none', 'lose-reply: { client: frontend, op: set }'),
+    source: changed([
+      `await ${ACCEPT}`,
+      `const list = await zk.get('/orders');
+       if (list.text.split(' ').includes(order)) return;
+       await zk.set('/orders', list.text + ' ' + order);
+       await ${UNMARKED}`,
+    ]),
+    tells: [/set \/orders "none order-1".*CONNECTIONLOSS/, /get \/orders → "none order-1"/],
+    order: 'order-1',
   },
   'sets the balance at any version': {
     run: 'hidden-1',
