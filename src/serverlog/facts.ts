@@ -35,7 +35,10 @@ const STATES: Readonly<Record<string, ServerState>> = {
 };
 
 /** State that a server must have had to log this message; null if any state is possible. */
-export function impliedServerState({ pattern: { shows }, values }: PatternMatch): ServerState | null {
+export function impliedServerState({ pattern: { shows }, values }: PatternMatch, context: string): ServerState | null {
+  // In quiet times, only the name of the logger tells the roles apart.
+  if (shows === 'opens' && context.includes('LeaderSessionTracker')) return 'leading';
+  if (shows === 'opens' && context.includes('LearnerSessionTracker')) return 'following';
   if (shows === 'follower' || shows === 'resigns') return 'leading';
   if (shows === 'loses' && !values.has('sid')) return 'following';
   return STATES[values.get('mine') ?? ''] ?? null;

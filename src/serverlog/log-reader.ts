@@ -119,9 +119,10 @@ function takeEntry(
   const quote = quoteLogEntry(file.name, entry);
   const { counts } = logs;
   source.lines += 1;
+  source.hasInfo ||= isBelowWarnLevel(entry.level);
   if (source.sid !== null) source.introduction ??= quote;
   const periods = source.periods.length + source.absences.length;
-  recordState(source, quote, known);
+  recordState(source, quote, known, entry.context);
   source.last = quote;
   recordSettings(source, entry.message, known);
   const [exception] = entry.exceptions;

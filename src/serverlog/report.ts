@@ -3,10 +3,9 @@ import { joinWithAnd, pluralize } from '../base/english.ts';
 import { diagnose, type Diagnosis } from './diagnosis/diagnose.ts';
 import { roughDurationText } from './diagnosis/finding.ts';
 import type { LogFileSummary, ParsedLogs } from './log-reader.ts';
-import { formatTimeOfDay } from './read/timestamp.ts';
 import { fillTemplate } from './rules/match.ts';
 import type { LogEvent, LogQuote } from './source.ts';
-import { correctClockSkew, buildLogTimeline, type LogTimeline } from './timeline.ts';
+import { correctClockSkew, buildLogTimeline, formatLogTime, type LogTimeline } from './timeline.ts';
 import { longestSpan, findLeaderOverlaps, type LeaderOverlap } from './two-leaders.ts';
 import { describeAssumedReleases } from '../mutations/releases.ts';
 
@@ -73,9 +72,10 @@ function caveatsOf({ servers }: LogTimeline, omitted: number): string[] {
 export const NO_ROOT_CAUSE = 'No root cause found';
 
 /** The text to show when no root cause was found. */
-export function explainMissingRootCause({ others, warnings, servers, files }: IncidentReport): string {
+export function explainMissingRootCause({ incidents, others, warnings, servers, files }: IncidentReport): string {
   if (others.some(({ weight }) => weight === 'symptom'))
     return 'The logs show that something failed, but not why. What they do show is listed below.';
+  if (incidents.length > 0) return 'The logs show that the servers lost their leader, but not why.';
   if (warnings.unrecognized > 0) return 'Zablab has no rule for some of the warnings and errors, so read those first.';
   if (others.length === 0 && servers.every(({ role }) => role === null))
     return 'None of these lines seems to come from a ZooKeeper server or client.';
@@ -105,12 +105,14 @@ export function adviceForEvent({ match, server }: LogEvent): string {
 
 const NAMED_MAX = 4;
 
-/** Describes the longest time with two leaders; null if there was none. */
-export function describeLeaderOverlap(overlaps: readonly LeaderOverlap[]): string | null {
-  const longest = longestSpan(overlaps);
+/** Describes the longest time with two leaders during the incident, by default the worst one; null if there was none. */
+export function describeLeaderOverlap(report: IncidentReport, incident = report.incidents[0]): string | null {
+  const isOwn = ({ fromMs }: LeaderOverlap): boolean =>
+    incident === undefined || (incident.lines.fromMs < fromMs && fromMs < incident.lines.toMs);
+  const longest = longestSpan(report.twoLeaders.filter(isOwn));
   if (longest === null) return null;
   const { old, next, fromMs, toMs, clients } = longest;
-  const both = `After ${next} took over, ${old} still considered itself the leader from ${formatTimeOfDay(fromMs)} to ${formatTimeOfDay(toMs)}.`;
+  const both = `After ${next} took over, ${old} still considered itself the leader from ${formatLogTime(fromMs, report)} to ${formatLogTime(toMs, report)}.`;
   if (clients.length === 0) return both;
   const names = clients.slice(0, NAMED_MAX).map(({ address, session }) => address ?? `session ${session}`);
   const named = `${names.join(', ')}${clients.length > NAMED_MAX ? ', …' : ''}`;

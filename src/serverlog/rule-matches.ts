@@ -17,27 +17,40 @@ export interface RuleMatches {
   readonly stateKey: number;
 }
 
-const BURSTS_MAX = 32;
+/** This many bursts stay apart however close they are. Harmless entries, which explain no incident, get no more. */
+const BURSTS_MIN = 32;
+/** Enough for each of a thousand incidents to keep its own entries. */
+export const BURSTS_MAX = 2048;
+const SAME_BURST_MS = 1000;
 const TEXTS_MAX = 32;
 
 export function addRuleMatch(bursts: RuleMatches[], entry: Pick<RuleMatches, 'match' | 'quote' | 'text' | 'stateKey'>): void {
   const { match, quote, text, stateKey } = entry;
-  bursts.push({ match, quote, text, stateKey, countsByText: new Map([[text, 1]]), firstMs: quote.atMs, lastMs: quote.atMs, count: 1 });
-  if (bursts.length <= BURSTS_MAX) return;
-  // A recovery is least likely in a short gap without a change of state.
-  let [closest, least] = [0, Infinity];
-  for (let i = 0; i < BURSTS_MAX; i++) {
-    const gap = gapBetween(bursts[i], bursts[i + 1]);
-    if (gap <= least) [closest, least] = [i, gap];
+  const burst = { match, quote, text, stateKey, countsByText: new Map([[text, 1]]), firstMs: quote.atMs, lastMs: quote.atMs, count: 1 };
+  const last = bursts.at(-1);
+  const continuesLast = last !== undefined && match.rule.isStall !== true && gapBetween(last, burst) < SAME_BURST_MS;
+  if (continuesLast && bursts.length >= BURSTS_MIN) absorbMatches(last, burst);
+  else bursts.push(burst);
+
+  const isMinor = match.rule.weight === 'harmless' || match.reach === 'request';
+  if (bursts.length > (isMinor ? BURSTS_MIN : BURSTS_MAX)) mergeClosestHalf(bursts);
+}
+
+/** A recovery is least likely in a short gap without a change of state. */
+function mergeClosestHalf(bursts: RuleMatches[]): void {
+  const gaps = bursts.map((burst, i) => ({ i, ms: gapBetween(bursts[i - 1], burst) })).sort((a, b) => a.ms - b.ms);
+  const merged = new Set(gaps.slice(0, gaps.length / 2).map(({ i }) => i));
+  for (const [i, burst] of bursts.splice(0).entries()) {
+    const last = bursts.at(-1);
+    if (last !== undefined && merged.has(i)) absorbMatches(last, burst);
+    else bursts.push(burst);
   }
-  const [earlier, later] = [bursts[closest], bursts.splice(closest + 1, 1)[0]];
-  if (earlier !== undefined && later !== undefined) absorbMatches(earlier, later);
 }
 
 const STATE_CHANGE_MS = 3_600_000;
 
-function gapBetween(earlier: RuleMatches | undefined, later: RuleMatches | undefined): number {
-  if (earlier === undefined || later === undefined) return Infinity;
+function gapBetween(earlier: RuleMatches | undefined, later: RuleMatches): number {
+  if (earlier === undefined) return Infinity;
   return later.firstMs - earlier.lastMs + (earlier.stateKey === later.stateKey ? 0 : STATE_CHANGE_MS);
 }
 

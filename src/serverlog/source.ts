@@ -56,6 +56,8 @@ export interface LogSource {
   release: string | null;
   readonly settings: Map<string, number>;
   lines: number;
+  /** Whether any entry is below the level WARN. */
+  hasInfo: boolean;
   /** The first entry that names the server's ID. */
   introduction: LogQuote | null;
   readonly firstMs: number;
@@ -167,6 +169,7 @@ function newSource({ file, all }: LogFileSources, entry: ServerLogEntry): LogSou
     release: null,
     settings: new Map(),
     lines: 0,
+    hasInfo: false,
     introduction: null,
     firstMs: entry.atMs,
     last: quoteLogEntry(file, entry),

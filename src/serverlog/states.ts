@@ -28,7 +28,7 @@ export function syncLimitMs(settings: ReadonlyMap<string, number>): number | nul
 }
 
 /** Extends the current period to this entry, or begins a new one. A killed process logs no end, so its period ends with its last entry. */
-export function recordState(source: LogSource, quote: LogQuote, known: PatternMatch | null): void {
+export function recordState(source: LogSource, quote: LogQuote, known: PatternMatch | null, context: string): void {
   const { atMs, message } = quote;
   const state = known?.pattern.state ?? null;
   if (source.state === 'leading' && state !== 'started') recordSilence(source, quote);
@@ -37,7 +37,7 @@ export function recordState(source: LogSource, quote: LogQuote, known: PatternMa
   else if (state !== null || /UPTODATE|- broadcast|^Got zxid|^Established session|^Committing global/.test(message))
     source.isSyncing = false;
   // A rotated log begins in the middle of a state, which has to be inferred from its messages.
-  const before = source.state === null && known !== null ? impliedServerState(known) : null;
+  const before = source.state === null && known !== null ? impliedServerState(known, context) : null;
   if (before !== null && state === null) beginPeriod(source, { fromMs: source.firstMs, toMs: atMs, state: before });
   if (state === null || state === source.state) return;
   if (state === 'started') recordStart(source, atMs);

@@ -2,6 +2,7 @@
 import { estimateClockSkews, type VoteArrivalTimes } from './clock-skew.ts';
 import type { LoggedFact } from './facts.ts';
 import type { ParsedLogs } from './log-reader.ts';
+import { formatDate, formatTimeOfDay, hasDate } from './read/timestamp.ts';
 import type { LogEvent, StatePeriod, LogQuote, LogSilence, LogSource, TimeSpan } from './source.ts';
 
 /** One server or client. All times are corrected for its clock skew. */
@@ -30,6 +31,10 @@ export interface LoggedServer {
 export interface LogTimeline {
   readonly events: readonly LogEvent[];
   readonly servers: readonly LoggedServer[];
+  /** All servers with an ID that the logs come from or mention. */
+  readonly members: readonly string[];
+  /** Whether the logs cover more than one date. */
+  readonly spansDays: boolean;
 }
 
 export function buildLogTimeline({ sources, counts, eventsMax }: ParsedLogs): LogTimeline {
@@ -41,7 +46,28 @@ export function buildLogTimeline({ sources, counts, eventsMax }: ParsedLogs): Lo
   const events = servers.flatMap(({ name, aheadMs, sources: parts }) =>
     parts.flatMap((part) => part.events.map((event) => Object.assign(event, { server: name, atMs: event.atMs - aheadMs }))),
   );
-  return { servers, events: dropSharedDuplicates(events.sort((a, b) => a.atMs - b.atMs)) };
+  const dates = new Set(servers.flatMap(({ firstMs, lastMs }) => [firstMs, lastMs].filter(hasDate).map(formatDate)));
+  return {
+    servers,
+    events: dropSharedDuplicates(events.sort((a, b) => a.atMs - b.atMs)),
+    members: serverNames(servers),
+    spansDays: dates.size > 1,
+  };
+}
+
+/** The time of day, after the date if the logs span several days. */
+export function formatLogTime(atMs: number, { spansDays }: Pick<LogTimeline, 'spansDays'>): string {
+  return spansDays && hasDate(atMs) ? `${formatDate(atMs)} ${formatTimeOfDay(atMs)}` : formatTimeOfDay(atMs);
+}
+
+/** The same, without milliseconds. */
+export function formatLogSecond(atMs: number, timeline: Pick<LogTimeline, 'spansDays'>): string {
+  return formatLogTime(atMs, timeline).slice(0, -4);
+}
+
+/** When the last server's log ends. */
+export function serversEndMs(servers: readonly LoggedServer[]): number {
+  return Math.max(...servers.filter(({ role }) => role !== 'client').map(({ lastMs }) => lastMs));
 }
 
 function groupSourcesByServer(sources: readonly LogSource[]): Map<string, LogSource[]> {
@@ -148,8 +174,17 @@ export function lastIndexAtOrBefore<T>(items: readonly T[], timeOf: (item: T) =>
   return low - 1;
 }
 
-/** Names all servers with an ID that the logs come from or mention. */
-export function serverNames(servers: readonly LoggedServer[]): string[] {
+/** The first item after `atMs`, in a list sorted by that time. */
+export function firstAfter<T>(items: readonly T[], timeOf: (item: T) => number, atMs: number): T | undefined {
+  return items[lastIndexAtOrBefore(items, timeOf, atMs) + 1];
+}
+
+/** The items from `fromMs` through `toMs`, in a list sorted by that time. Logs count whole milliseconds. */
+export function between<T>(items: readonly T[], timeOf: (item: T) => number, fromMs: number, toMs: number): T[] {
+  return items.slice(lastIndexAtOrBefore(items, timeOf, fromMs - 0.5) + 1, lastIndexAtOrBefore(items, timeOf, toMs) + 1);
+}
+
+function serverNames(servers: readonly LoggedServer[]): string[] {
   const names = new Set(servers.flatMap(({ sid }) => (sid === null ? [] : [`s${sid}`])));
   for (const { facts } of servers) for (const { about } of facts) if (about.startsWith('s')) names.add(about);
   return [...names].sort((a, b) => Number(a.slice(1)) - Number(b.slice(1)));

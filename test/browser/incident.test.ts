@@ -3,7 +3,7 @@
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { fixtures } from '../datadir/files.ts';
-import { logLine, sample } from '../serverlog/read.ts';
+import { logLine, sample, sixIncidents } from '../serverlog/read.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
@@ -52,6 +52,17 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('The <b>widget</b> failed').first().waitFor();
     await drop(page, 's2.txt', sample('faults/heap-is-full.txt'));
     await page.getByRole('heading', { name: "s2's Java heap is full" }).waitFor();
+  });
+
+  test('choosing an incident shows its evidence', async () => {
+    const page = await open('#incident');
+    await page.getByRole('button', { name: 'Try an example' }).waitFor();
+    await drop(page, 'zookeeper.log', sixIncidents());
+    await page.getByRole('heading', { name: 's1 and s3 were down, so s2 lost its quorum' }).waitFor();
+    await page.getByRole('button', { name: /^10:08:36/ }).click();
+    await page.getByRole('heading', { name: 'The leader, s3, froze for at least 20 seconds' }).waitFor();
+    await page.getByText('s3 resumes and steps down.').waitFor();
+    expect(await accessibilityViolations(page, '.incident-choices')).toEqual([]);
   });
 
   test('a dropped zoo.cfg or Compose file is checked', { tags: ['full'] }, async () => {

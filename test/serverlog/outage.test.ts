@@ -4,7 +4,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { roughDurationText } from '../../src/serverlog/diagnosis/finding.ts';
+import { formatIncidentLine, listIncidents } from '../../src/serverlog/incident-lines.ts';
 import { formatReportAsMarkdown } from '../../src/serverlog/markdown.ts';
+import { formatDate } from '../../src/serverlog/read/timestamp.ts';
+import { BURSTS_MAX } from '../../src/serverlog/rule-matches.ts';
 import { APPLICATION_RULES } from '../../src/serverlog/rules/applications.ts';
 import { CLIENT_RULES } from '../../src/serverlog/rules/client.ts';
 import { LOG_RULES } from '../../src/serverlog/rules/match.ts';
@@ -14,7 +18,7 @@ import { incidentViewModel } from '../../src/view/incident.ts';
 import { laneText } from '../../web/text/incident.ts';
 import { repeats } from '../support/sample.ts';
 import { CLIENT_ENTRIES, SERVER_ENTRIES } from './harmless-entries.ts';
-import { logLine, reportOn, SAMPLES } from './read.ts';
+import { logLine, reportOn, SAMPLES, sixIncidents } from './read.ts';
 
 const ENTRIES = { ...SERVER_ENTRIES, ...CLIENT_ENTRIES };
 const INCIDENTS = readdirSync(`${SAMPLES}incidents`)
@@ -100,6 +104,8 @@ const restarts = (seconds: number, sid: number): string => starts(seconds, sid) 
 const followerTimesOut = (seconds: number): string =>
   warn(seconds, 3, 'Unexpected exception in LearnerHandler: \njava.net.SocketTimeoutException: Read timed out');
 const expires = (seconds: number, sid = 3): string => info(seconds, sid, 'Expiring session 0x7a, timeout of 6000ms exceeded');
+const closesSocket = (seconds: number): string =>
+  info(seconds, 3, 'Unable to read additional data from client sessionid 0x7a, likely client has closed socket');
 const timeAt = (seconds: number): string => info(seconds, 1, '').slice(0, 23);
 
 /** s3 leads until its process ends at 100 s. */
@@ -154,6 +160,16 @@ test.for<[string, string, string[]]>([
   ['a firewall may be what refuses them', 'peer-refuses', [leads(0, 3) + followerTimesOut(100) + stepsDown + bothRefuse]],
   ['a follower that refuses connections is running', 'peer-refuses', [leads(0, 3) + stepsDown + bothRefuse, follows(0, 1) + opens(110, 1)]],
   ['a stall is shorter than the timeout', 'leader-closed', [follows(0, 1) + fsync(99, 1, 8000) + losesLeader(100, 1)]],
+  [
+    'two stalls in a row outlast the timeout',
+    'fsync-slow',
+    [follows(0, 1) + fsync(93, 1, 7000) + losesLeader(99, 1) + fsync(100, 1, 7000)],
+  ],
+  ['two stalls are seconds apart', 'leader-closed', [follows(0, 1) + fsync(90, 1, 7000) + losesLeader(99, 1) + fsync(100, 1, 7000)]],
+  ['a stall is within half a tick of the timeout', 'fsync-slow', [follows(0, 1) + fsync(99, 1, 9200) + losesLeader(100, 1)]],
+  ['a client leaves long before a stall', 'fsync-stall', [closesSocket(13) + expires(20) + fsync(9000, 3, 22_000)]],
+  ['a client falls silent long before a stall', 'session-timed-out', [expires(20) + fsync(9000, 3, 22_000)]],
+  ['only warnings show a refusal, and later a lost follower', 'follower-silent', [refusedBy(0, 3, 1) + followerTimesOut(2700)]],
   ['a full heap prevents the next election', 'heap-full', killed({ after: heapFull(105, 2) })],
   ["the leader's disk stalls before it's killed", 'leader-stopped', killed({ s3: fsync(99, 3, 12_000) })],
   ["the leader's disk stalls while it's silent", 'fsync-stall', frozen({ after: fsync(120, 3, 30_000) })],
@@ -258,11 +274,146 @@ Caused by: java.net.BindException: Address already in use`;
   expect(formatReportAsMarkdown(report)).not.toMatch(/no votes|out of contact|can't start/);
 });
 
+describe('a recording of six incidents', () => {
+  /** In each stretch between two quiet moments, what was done to the servers, and how bad it was (1 is the worst). */
+  const STRETCHES = [
+    { from: '10:04:00', causes: ['leader-stopped'], rank: 5 },
+    { from: '10:05:00', causes: ['majority-stopped'], rank: 1 },
+    { from: '10:07:00', causes: ['session-timed-out'], rank: 6 },
+    { from: '10:08:00', causes: ['leader-frozen'], rank: 3 },
+    { from: '10:09:30', causes: ['leader-stopped', 'server-stopped'], rank: 2 },
+    { from: '10:11:40', causes: ['server-stopped'], rank: 4 },
+  ].map((stretch) => ({ ...stretch, fromMs: Date.parse(`2027-01-03T${stretch.from}Z`) }));
+  const entries = sixIncidents()
+    .split(/^(?=\S+ +\| 2027)/m)
+    .map((text) => ({ text, atMs: Date.parse(`${text.slice(7, 26).replace(' ', 'T')}Z`) }));
+  const cut = (fromMs: number, toMs: number): string[] => [
+    entries.flatMap(({ text, atMs }) => (fromMs <= atMs && atMs < toMs ? text : [])).join(''),
+  ];
+
+  test('gives each its time, length, and cause', () => {
+    expect(linesOf([sixIncidents()])).toEqual([
+      '10:05:31: the ensemble had no leader for 49.4 s. s1 and s3 were down, so s2 lost its quorum.',
+      '10:10:23: the ensemble had no leader for 29.5 s. The leader, s2, stopped or was killed, and s1 was already down.',
+      '10:08:36: the ensemble had no leader for 5.5 s. The leader, s3, froze for at least 20 seconds.',
+      '10:10:02: s1 was outside the quorum for 72.7 s. s1 stopped or was killed (1 more incident like this).',
+      '10:04:18: the ensemble had no leader for 808 ms. The leader, s3, stopped or was killed.',
+      '10:07:30: a session ended. s3 expires session 0x200003729490005 after 6000 ms without a heartbeat.',
+    ]);
+  });
+
+  test('keeps each cause, with its own evidence, and puts the worst first, wherever it is cut at quiet moments', () => {
+    const index = fc.integer({ min: 0, max: 5 });
+    const shiftMs = fc.integer({ min: -8000, max: 5000 });
+    const check = (a: number, b: number, earlyMs: number, lateMs: number): void => {
+      const [first, last] = [Math.min(a, b), Math.max(a, b)];
+      const endOf = (i: number): number => STRETCHES[i + 1]?.fromMs ?? Infinity;
+      const { incidents } = reportOn(cut(STRETCHES[first]!.fromMs + earlyMs, endOf(last) + lateMs));
+      const found = incidents.map(({ outages, cause }) => {
+        const i = STRETCHES.findLastIndex(({ fromMs }) => fromMs <= outages[0].fromMs);
+        const times = cause!.evidence.flatMap(({ quotes }) => quotes.map(({ atMs }) => atMs));
+        expect(times.filter((atMs) => atMs < STRETCHES[i]!.fromMs || atMs > endOf(i))).toEqual([]);
+        return { stretch: STRETCHES[i]!, id: cause!.id };
+      });
+
+      const included = STRETCHES.slice(first, last + 1);
+      expect(included.map((each) => found.filter(({ stretch }) => stretch === each).map(({ id }) => id))).toEqual(
+        included.map(({ causes }) => causes),
+      );
+      expect(found[0]?.stretch.rank).toBe(Math.min(...included.map(({ rank }) => rank)));
+    };
+    fc.assert(fc.property(index, index, shiftMs, shiftMs, check), {
+      numRuns: STRETCHES.length + repeats(200, 3),
+      examples: STRETCHES.map((_, i): [number, number, number, number] => [i, i, 0, 0]),
+    });
+  });
+});
+
+const linesOf = (logs: string[]): string[] => listIncidents(reportOn(logs)).map(formatIncidentLine);
+
+describe('several incidents', () => {
+  /** s3 steps down, and leads again after this many seconds. */
+  const outage = (at: number, seconds: number | null): string =>
+    info(at, 3, 'Shutdown called. For the reason Not sufficient followers synced') +
+    info(at, 3, 'LOOKING') +
+    (seconds === null ? '' : leads(at + seconds, 3));
+  const diverges = (at: number): string => warn(at, 3, 'Digests are not matching. Value is Zxid.');
+  const stillLooks = (at: number): string => info(at, 3, 'Notification time out: 400 ms');
+
+  test.for<[string, string, string]>([
+    ['diverged data outranks any time without a leader', outage(100, 500) + diverges(900), '09:15:00: data was lost'],
+    ['the longer outage wins', outage(100, 20) + outage(300, 45) + outage(500, 30), '09:05:00: s3 had no leader for 45 s'],
+    [
+      'an open outage outranks a longer one',
+      outage(100, 500) + outage(900, null) + stillLooks(920),
+      '09:15:00: s3 had no leader for at least 20 s',
+    ],
+    [
+      'time without a leader outranks a missing server',
+      outage(10, 5) + refusedBy(100, 3, 1) + refusedBy(400, 3, 1),
+      '09:00:10: s3 had no leader',
+    ],
+    [
+      'a missing server outranks a failover',
+      outage(10, 2) + refusedBy(100, 3, 1) + refusedBy(400, 3, 1),
+      '09:01:40: s1 was outside the quorum',
+    ],
+    ['a failover outranks an ended session', expires(10) + outage(100, 1), '09:01:40: s3 had no leader for 1 s'],
+    ['logs of several days give dates', outage(10, 1) + outage(86_400, 9000), '2025-02-12 09:00:00: s3 had no leader for 2.5 hours'],
+  ])('%s', ([, log, first]) => {
+    expect(linesOf([leads(0, 3) + log])[0]?.slice(0, first.length)).toBe(first);
+  });
+
+  test("a shutdown at the end of the logs isn't one", () => {
+    const { incidents, rootCause } = reportOn([leads(0, 3) + expires(20) + stepsDown + bothRefuse]);
+    expect([incidents.length, rootCause?.id]).toEqual([1, 'session-timed-out']);
+  });
+
+  test('one is explained by a stall that is logged after the next has begun', () => {
+    const { incidents } = reportOn([leads(0, 3) + outage(100, 20) + outage(140, 5), follows(0, 1) + fsync(150, 1, 60_000)]);
+    expect(incidents[0]?.cause?.id).toBe('fsync-stall');
+  });
+
+  test('have no length without INFO lines', () => {
+    expect(linesOf([followerTimesOut(100) + followerTimesOut(900)])[0]).toContain('for an unknown time');
+  });
+
+  test.for([100, BURSTS_MAX + 50])("none of %i quotes another's entries", (count) => {
+    const log = Array.from({ length: count }, (_, i) => fsync(100 * i + 99, 3, 12_000) + outage(100 * i + 100, 5 + i / 100)).join('');
+    const { incidents, rootCause } = reportOn([leads(0, 3) + log]);
+    const explained = incidents.filter(({ cause }) => cause?.id === 'fsync-stall');
+    expect(explained.length).toBeGreaterThanOrEqual(Math.min(count, BURSTS_MAX / 2));
+    const borrowers = incidents.filter(({ outages: [{ fromMs }], cause }) =>
+      cause?.evidence.some(({ quotes }) => quotes.some(({ atMs }) => Math.abs(atMs - fromMs) > 1000)),
+    );
+    expect([borrowers, rootCause?.id, incidents[0]?.outages[0].toMs]).toEqual([
+      [],
+      'fsync-stall',
+      Date.UTC(2025, 1, 11, 9) + 100_000 * count + 5000 + 10 * (count - 1),
+    ]);
+  });
+});
+
+test("dates agree with JavaScript's calendar", () => {
+  fc.assert(fc.property(fc.integer({ min: 0, max: 5e12 }), (atMs) => formatDate(atMs) === new Date(atMs).toISOString().slice(0, 10)));
+});
+
+test('a stop over a weekend is given with its dates, and its silence in days', () => {
+  const { summary, evidence } = reportOn([leads(0, 3) + restarts(3 * 86_400, 3)]).rootCause!;
+  expect(`${summary} ${evidence[0]?.text}`).toMatch(/between 2025-02-11 09:00:00 and 2025-02-14 09:00:00.* nothing for 3 days/);
+  expect([119 * 60_000, 120 * 60_000].map(roughDurationText)).toEqual(['119 minutes', '2 hours']);
+});
+
 describe('standalone servers', () => {
   const refuses = (seen: string, ours: string): string =>
     info(1, 1, `Refusing session request for client /192.0.2.7:40112 as it has seen zxid ${seen} our last zxid is ${ours} client must`);
   const startsAlone = (seconds: number, sid: number): string =>
     warn(seconds, sid, 'Either no config or no quorum defined in config, running in standalone mode');
+
+  test("a lone server that lost its data isn't told to join others first", () => {
+    const { title, steps } = reportOn([refuses('0x15', '0x0')]).rootCause!;
+    expect(`${title} ${steps[0]}`).toMatch(/^(?!.*(?:servers|ensemble)).*reset/);
+  });
 
   test.for<[string, string | undefined, string[]]>([
     ['both zxids have epoch 0', 'standalone-refusal', [refuses('0x2f1', '0x44')]],

@@ -2,12 +2,19 @@
 
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { gunzipSync } from 'node:zlib';
 import { makeLogByteDecoder } from '../../src/serverlog/decode/bytes.ts';
 import { emptyLogs, openLog } from '../../src/serverlog/log-reader.ts';
 import { buildIncidentReport, type IncidentReport } from '../../src/serverlog/report.ts';
 
 export const SAMPLES = fileURLToPath(new URL('samples/', import.meta.url));
 export const sample = (name: string): string => readFileSync(SAMPLES + name, 'utf8');
+
+/**
+ * Three real 3.8.0 servers, without stack frames. A minute apart, the leader is killed, both followers are killed, a client freezes, the
+ * leader freezes, the leader is stopped while a follower is down, and a follower is killed.
+ */
+export const sixIncidents = (): string => gunzipSync(readFileSync(`${SAMPLES}six-incidents.txt.gz`)).toString();
 
 /** The browser's example: the leader, s3, freezes for twelve seconds, and the others elect s2. */
 export const FROZEN = ['s1', 's2', 's3'].map((name) =>

@@ -26,6 +26,7 @@ export const INCIDENT_TEXT = {
   copyFailed: "Couldn't copy",
   cause: 'Likely root cause',
   report: 'Incident report',
+  incidents: 'Incidents, worst first',
   evidence: 'Evidence',
   steps: 'What to do',
   simulate: 'See a similar failure',

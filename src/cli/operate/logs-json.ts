@@ -1,6 +1,7 @@
 /** The output of `zablab logs --json`, and its schema. */
 import { z } from 'zod';
 import { knownBugInRelease, type Finding } from '../../serverlog/diagnosis/finding.ts';
+import { OUTAGE_ENDS, OUTAGE_KINDS, type Outage } from '../../serverlog/diagnosis/outages.ts';
 import { adviceForEvent, shortExceptionText, type IncidentReport } from '../../serverlog/report.ts';
 import { RULE_WEIGHTS } from '../../serverlog/rules/rule.ts';
 import type { LogEvent, LogQuote } from '../../serverlog/source.ts';
@@ -24,10 +25,23 @@ const finding = z.strictObject({
   bug: z.string().nullable(),
 });
 
+const outage = z.strictObject({
+  /** Data was lost or diverged, there was no leader, a server was outside the quorum, or a session ended. */
+  kind: z.enum(OUTAGE_KINDS),
+  /** Who was affected. Null for the whole ensemble, and for a follower that the logs don't name. */
+  server: z.string().nullable(),
+  from: z.string(),
+  end: z.enum(OUTAGE_ENDS),
+  /** A lower bound if the outage is still open. Null if its end is unknown. */
+  durationMs: z.number().nullable(),
+});
+
 export const logsJson = z.strictObject({
   formatVersion: z.literal(1),
   /** Null if no root cause was found. */
   rootCause: finding.nullable(),
+  /** Worst first, and so are the outages of each. The first one's cause is `rootCause`. */
+  incidents: z.array(z.strictObject({ outages: z.array(outage), cause: finding.nullable() })),
   /** The other problems, most important first. */
   findings: z.array(finding),
   /** Warnings and errors that no rule knows, grouped by wording. */
@@ -99,6 +113,7 @@ export function* streamLogReportJson(report: IncidentReport, events: readonly Lo
 
 function reportJsonWithoutEvents({
   rootCause,
+  incidents,
   others,
   unrecognized,
   warnings,
@@ -107,10 +122,16 @@ function reportJsonWithoutEvents({
   servers,
   twoLeaders,
 }: IncidentReport): Omit<LogsJson, 'events'> {
+  const otherCauses = incidents.flatMap(({ cause }) => (cause === null || cause.id === rootCause?.id ? [] : [cause]));
+  const worstOfEachKind = otherCauses.filter((cause) => cause === otherCauses.find(({ id }) => id === cause.id));
   return {
     formatVersion: 1,
     rootCause: rootCause === null ? null : findingJson(rootCause),
-    findings: others.map(findingJson),
+    incidents: incidents.map(({ outages, cause }) => ({
+      outages: outages.map(outageJson),
+      cause: cause === null ? null : findingJson(cause),
+    })),
+    findings: [...worstOfEachKind, ...others].map(findingJson),
     unrecognized: unrecognized.map((each) => ({ ...quoteJson(each), server: each.server, level: each.level, count: each.count })),
     warnings,
     files: files.map(({ name, lines, unread, isTruncated }) => ({ name, lines, unreadLines: unread, truncated: isTruncated })),
@@ -132,6 +153,10 @@ function reportJsonWithoutEvents({
       clients: [...clients],
     })),
   };
+}
+
+function outageJson({ kind, server, fromMs, toMs, end }: Outage): z.infer<typeof outage> {
+  return { kind, server, from: isoOf(fromMs), end, durationMs: end === 'unknown' ? null : toMs - fromMs };
 }
 
 function findingJson({ id, weight, title, summary, count, evidence, steps, scenario, bug }: Finding): z.infer<typeof finding> {

@@ -2,7 +2,8 @@
 import { pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { knownBugText, occurrencesText, type Finding } from '../../serverlog/diagnosis/finding.ts';
-import { formatTimeOfDay, hasDate } from '../../serverlog/read/timestamp.ts';
+import { describeWorstIncident, formatIncidentLine, listIncidents } from '../../serverlog/incident-lines.ts';
+import { formatDate, formatTimeOfDay, hasDate } from '../../serverlog/read/timestamp.ts';
 import {
   formatLogEvent,
   NO_ROOT_CAUSE,
@@ -11,6 +12,7 @@ import {
   type IncidentReport,
 } from '../../serverlog/report.ts';
 import type { LogEvent, LogQuote } from '../../serverlog/source.ts';
+import { formatLogTime } from '../../serverlog/timeline.ts';
 import { bugScenarioId } from '../../text/bugs/entry.ts';
 import { formatTable, wrapText, type Terminal } from '../io/terminal.ts';
 
@@ -30,9 +32,10 @@ export function* streamLogReportText(
   const section = (title: string, body: string): string => (body === '' ? '' : `\n${colors.bold(title)}\n${body}`);
   const { rootCause, others, unrecognized, warnings, servers, caveats } = report;
   yield `${colors.bold(wrapText(rootCause === null ? NO_ROOT_CAUSE : `Likely root cause: ${rootCause.title}`, columns, ''))}\n`;
-  yield paragraph(rootCause?.summary ?? explainMissingRootCause(report)) + paragraph(describeLeaderOverlap(report.twoLeaders));
+  yield paragraph(rootCause?.summary ?? explainMissingRootCause(report)) + paragraph(describeLeaderOverlap(report));
+  yield paragraph(describeWorstIncident(report));
   if (rootCause !== null) {
-    yield section('Evidence', evidenceText(rootCause, columns));
+    yield section('Evidence', evidenceText(rootCause, report, columns));
     yield section(
       'What to do',
       stepsOf(rootCause)
@@ -40,6 +43,8 @@ export function* streamLogReportText(
         .join(''),
     );
   }
+  const otherIncidents = listIncidents(report).slice(1);
+  yield section('Other incidents', otherIncidents.map((line) => formatListItem('  - ', formatIncidentLine(line), columns)).join(''));
   const isCut = isShort && events.length > SHORT_EVENTS_MAX;
   const findings = (isHarmless: boolean): string => {
     const all = others.filter(({ weight }) => (weight === 'harmless') === isHarmless);
@@ -49,7 +54,7 @@ export function* streamLogReportText(
   };
   yield section('Also in these logs', findings(false)) + section('Probably harmless', findings(true));
   const listedMax = isCut ? SHORT_LISTED_MAX : LISTED_MAX;
-  const rows = unrecognized.slice(0, listedMax).map((each) => quoteText(each, `  ${each.count}× `, columns));
+  const rows = unrecognized.slice(0, listedMax).map((each) => quoteText(each, `  ${each.count}× `, report, columns));
   const more = unrecognized.length > listedMax ? `  … and ${unrecognized.length - listedMax} more kinds, which --json lists\n` : '';
   yield section(`Unrecognized warnings and errors (${warnings.unrecognized} of ${warnings.total})`, rows.join('') + more);
   const sources = servers.map(({ name, files, lines, role, release }) => [
@@ -86,19 +91,19 @@ function stepsOf({ steps, scenario, bug, release }: Finding): string[] {
   ];
 }
 
-function evidenceText({ evidence }: Finding, columns: number): string {
+function evidenceText({ evidence }: Finding, report: IncidentReport, columns: number): string {
   return evidence
     .map(({ text, quotes }, i) => {
       const head = text === '' ? '' : formatListItem(evidence.length === 1 ? '  ' : `  ${i + 1}. `, text, columns);
-      return head + quotes.map((quote) => quoteText(quote, evidence.length === 1 ? '  ' : '     ', columns)).join('');
+      return head + quotes.map((quote) => quoteText(quote, evidence.length === 1 ? '  ' : '     ', report, columns)).join('');
     })
     .join('');
 }
 
-function quoteText({ file, line, atMs, message, exception }: LogQuote, marker: string, columns: number): string {
+function quoteText({ file, line, atMs, message, exception }: LogQuote, marker: string, report: IncidentReport, columns: number): string {
   const indent = ' '.repeat(marker.length + 2);
   const lines = [message, exception ?? ''].filter((text) => text !== '').map((text) => `${wrapText(text, columns, indent)}\n`);
-  return `${marker}${escapeControlChars(file)}:${line}${atMs === 0 ? '' : ` at ${formatTimeOfDay(atMs)}`}\n${lines.join('')}`;
+  return `${marker}${escapeControlChars(file)}:${line}${atMs === 0 ? '' : ` at ${formatLogTime(atMs, report)}`}\n${lines.join('')}`;
 }
 
 function findingText(finding: Finding, columns: number): string {
@@ -118,7 +123,7 @@ function* timelinePieces({ servers }: IncidentReport, events: readonly LogEvent[
   const width = Math.max(0, ...servers.map(({ name }) => name.length));
   let day = '';
   for (const event of events) {
-    const date = hasDate(event.atMs) ? new Date(event.atMs).toISOString().slice(0, 10) : day;
+    const date = hasDate(event.atMs) ? formatDate(event.atMs) : day;
     if (date !== day) yield `${date}\n`;
     day = date;
     const line = formatListItem(

@@ -1,7 +1,6 @@
-/** Finds a follower that's gone for good. While the others keep their quorum, they log only two closed connections, and never try to reach it. */
+/** Finds followers and clients that are gone for good. */
 import type { LoggedFact } from '../facts.ts';
-import { formatTimeOfDay } from '../read/timestamp.ts';
-import { periodAt, type LoggedServer } from '../timeline.ts';
+import { between, formatLogSecond, periodAt, serversEndMs, type LoggedServer, type LogTimeline } from '../timeline.ts';
 import type { Fault } from './episodes.ts';
 import { roughDurationText, type Finding } from './finding.ts';
 
@@ -10,30 +9,48 @@ const CLOSING_MS = 1000;
 /** If the logs end sooner than this, the follower may be restarting, or the whole ensemble shutting down. */
 export const ABSENCE_MS_MIN = 10_000;
 
-/** Returns the first departure, or null if there is none. */
-export function findDeparture(servers: readonly LoggedServer[], faults: readonly Fault[]): Finding | null {
-  const endMs = Math.max(...servers.filter(({ role }) => role === 'server').map(({ lastMs }) => lastMs));
+/** While the others keep their quorum, they log only two closed connections, and never try to reach the follower. */
+export function findDepartures(timeline: LogTimeline, faults: readonly Fault[]): { readonly name: string; readonly finding: Finding }[] {
+  const { servers } = timeline;
+  const endMs = serversEndMs(servers);
   const closings = faults.filter(({ match }) => match.rule.id === 'follower-lost');
   const isDeparture = ({ server, match, lastMs: atMs }: Fault): boolean => {
     if (match.rule.id !== 'election-link-lost' || endMs - atMs < ABSENCE_MS_MIN) return false;
     const keepsLeading = [atMs, atMs + ABSENCE_MS_MIN].every((each) => periodAt(server, each)?.state === 'leading');
-    const closesBoth = closings.some(
-      (each) => each.server === server && each.firstMs - CLOSING_MS < atMs && atMs < each.lastMs + CLOSING_MS,
-    );
-    return keepsLeading && closesBoth && !isSeenAfter(`s${match.groups['sid']}`, atMs + CLOSING_MS, servers);
+    if (!keepsLeading || isSeenAfter(`s${match.groups['sid']}`, atMs + CLOSING_MS, servers)) return false;
+    return closings.some((each) => each.server === server && each.firstMs - CLOSING_MS < atMs && atMs < each.lastMs + CLOSING_MS);
   };
 
-  const [report] = faults.filter(isDeparture).sort((a, b) => a.lastMs - b.lastMs);
-  return report === undefined ? null : departureFinding(report, endMs);
+  return faults
+    .filter(isDeparture)
+    .map((report) => ({ name: `s${report.match.groups['sid']}`, finding: departureFinding(report, timeline) }));
+}
+
+/** Returns the expiries of sessions whose client had closed its socket, and didn't connect again. */
+export function findClientExits(servers: readonly LoggedServer[], faults: readonly Fault[]): Set<Fault> {
+  const isExit = ({ match, session, quote, count }: Fault): boolean => {
+    if (match.rule.id !== 'session-timed-out' || count > 1) return false;
+    // The expiry itself closes the connection too.
+    const [fromMs, toMs] = [quote.atMs - 2 * Number(match.groups['ms']), quote.atMs - CLOSING_MS];
+    const latest = servers.flatMap(
+      ({ facts }) => between(facts, ({ atMs }) => atMs, fromMs, toMs).findLast(({ about }) => about === session) ?? [],
+    );
+    return latest.sort((a, b) => a.atMs - b.atMs).at(-1)?.shows === 'drops';
+  };
+  return new Set(faults.filter(isExit));
 }
 
 /** Whether the server logs anything after this time, or another one hears from it. */
-function isSeenAfter(name: string, afterMs: number, servers: readonly LoggedServer[]): boolean {
+export function isSeenAfter(name: string, afterMs: number, servers: readonly LoggedServer[]): boolean {
   const isContact = ({ shows, about, atMs }: LoggedFact): boolean => atMs > afterMs && about === name && shows !== 'loses';
-  return servers.some((each) => (each.name === name && each.lastMs > afterMs) || each.facts.some(isContact));
+  return (
+    servers.some((each) => each.name === name && each.lastMs > afterMs) ||
+    servers.some(({ facts }) => facts.findLast(isContact) !== undefined)
+  );
 }
 
-function departureFinding({ server: leader, match, quote, lastMs }: Fault, endMs: number): Finding {
+function departureFinding({ server: leader, match, quote, lastMs }: Fault, timeline: LogTimeline): Finding {
+  const endMs = serversEndMs(timeline.servers);
   const name = `s${match.groups['sid']}`;
   return {
     id: 'follower-gone',
@@ -42,7 +59,7 @@ function departureFinding({ server: leader, match, quote, lastMs }: Fault, endMs
     summary: `Its connections to the leader closed, and the leader has no contact with it in the remaining ${roughDurationText(endMs - lastMs)} of these logs.`,
     evidence: [{ server: leader.name, text: `The leader, ${leader.name}, loses its connection to ${name}.`, quotes: [quote] }],
     steps: [
-      `Check that ${name} is running. If it isn't, look for a deployment, the kernel's OOM killer, and failed liveness probes at ${formatTimeOfDay(lastMs).slice(0, 8)}.`,
+      `Check that ${name} is running. If it isn't, look for a deployment, the kernel's OOM killer, and failed liveness probes at ${formatLogSecond(lastMs, timeline)}.`,
     ],
     scenario: 'failures/follower-crash',
     bug: null,

@@ -1,64 +1,193 @@
-/** Ranks what the logs show, and picks the likely root cause. */
+/** Splits the logs into incidents, finds the cause of each, and puts the worst first. */
+import { joinBursts } from '../rule-matches.ts';
 import { RULE_WEIGHTS } from '../rules/rule.ts';
-import { serverNames, type LoggedServer, type LogTimeline } from '../timeline.ts';
-import { findDeparture } from './departures.ts';
-import { findEpisodes } from './episodes.ts';
+import { between, serversEndMs, type LogTimeline } from '../timeline.ts';
+import { findCauses, takesServerOut } from './causes.ts';
+import { ABSENCE_MS_MIN, findClientExits } from './departures.ts';
+import { findEpisodes, recoveryMs, type Episode, type Fault } from './episodes.ts';
 import type { Finding } from './finding.ts';
-import { findLeaderLosses, leaderLossFindings, type DiagnosedLoss } from './leader-loss.ts';
+import { compareOutages, groupOutages, type OutageGroup } from './incidents.ts';
+import type { DiagnosedLoss } from './leader-loss.ts';
 import { duplicateIdFindings, standaloneFindings } from './membership.ts';
-import { findOutage } from './outage.ts';
+import { findOutages } from './outages.ts';
 import { ruleFindings } from './rule-findings.ts';
-import { findRestart, findStoppedMajority } from './stops.ts';
+import { findStoppedMajority } from './stops.ts';
+
+export interface LogIncident extends Pick<OutageGroup, 'outages' | 'lines'> {
+  /** What caused it, or else what shows it. Null if the logs show only that servers changed their roles. */
+  readonly cause: Finding | null;
+}
 
 export interface Diagnosis {
-  /** The cause of the outage, or else the outage itself. Without one, the most serious fault. Null if nothing in the logs explains a failure. */
+  /** The cause of the worst incident. Without one, the most serious fault. Null if nothing in the logs explains a failure. */
   readonly rootCause: Finding | null;
-  /** Everything else, most important first. */
+  /** Worst first. */
+  readonly incidents: readonly LogIncident[];
+  /** What isn't the cause of any incident, most important first. */
   readonly others: readonly Finding[];
 }
+
+/** What all incidents are diagnosed from. */
+interface Clues {
+  readonly timeline: LogTimeline;
+  /** In the order of their quotes. */
+  readonly faults: readonly Fault[];
+  /** The errors that took a server out, which may outlast other incidents. */
+  readonly fatal: readonly Fault[];
+  readonly longestStallMs: number;
+  readonly sharedIds: readonly Finding[];
+  readonly standalones: readonly Finding[];
+  readonly lacksLogs: boolean;
+}
+
+interface Explanation {
+  readonly group: OutageGroup;
+  /** The findings that combine several entries. */
+  readonly combined: readonly Finding[];
+  readonly involved: ReadonlySet<Fault>;
+  readonly hasCause: boolean;
+  /** The cause, followed by the other findings about this incident. */
+  readonly findings: readonly Finding[];
+}
+
+/** Servers log these when their peers are stopped, whether on purpose or not. */
+const STOP_IDS = ['leader-stopped', 'majority-stopped', 'leader-closed', 'quorum-lost', 'peer-refuses'];
 
 export function diagnose(timeline: LogTimeline): Diagnosis {
   const { servers } = timeline;
   const sightings = findEpisodes(servers);
-  const faults = sightings.flat().flatMap(({ bursts }) => bursts);
-  const { losses, restart } = findLosses(timeline);
-  const majority = findStoppedMajority(timeline, faults);
-  const absences = [findDeparture(servers, faults), restart].filter((finding) => finding !== null);
-  const sharedIds = duplicateIdFindings(servers);
-  const standalones = standaloneFindings(servers, faults);
-  const combined = [...sharedIds, ...standalones, ...leaderLossFindings(losses), ...(majority === null ? [] : [majority]), ...absences];
+  const clues = gatherClues(timeline, sightings);
+  const all = groupOutages(findOutages(timeline, clues.faults))
+    .map((group) => explain(group, clues))
+    .sort(compareIncidents);
 
+  const endMs = serversEndMs(servers);
+  const exits = findClientExits(servers, clues.faults);
+  const isClientExit = ({ group, hasCause }: Explanation): boolean =>
+    !hasCause && group.signs.every(({ fault }) => fault !== undefined && exits.has(fault));
+  const incidents = all.filter((each) => !isShutdown(each, endMs) && !isClientExit(each));
+
+  // Logs that were copied right after a failure look like a shutdown, so that's still the verdict if nothing else happened.
+  const worst = incidents[0] ?? all.find((each) => !isClientExit(each));
+  const combined = [...clues.sharedIds, ...clues.standalones, ...all.flatMap((each) => each.combined)];
   const explained = new Set(combined.flatMap(({ explains }) => explains ?? []));
-  const unexplained = faults.filter(({ match }) => !explained.has(match.rule.id));
-  const { findingIds, reports, causes } = findOutage({ losses, majority, absences }, unexplained);
-  const single = ruleFindings(sightings, new Set([...reports, ...causes]), lacksLogs(servers));
+  const single = ruleFindings(sightings, worst?.involved ?? new Set(), clues.lacksLogs);
+
+  // These quote the same entries, but count those in the whole log.
+  const own = (worst?.findings ?? []).map((finding) => single.find(({ id }) => id === finding.id) ?? finding);
+  const rest = [...combined, ...single].filter(({ id }) => !explained.has(id)).sort((a, b) => rankOf(a) - rankOf(b) || a.atMs - b.atMs);
+  const fallback = incidents.length > 1 ? undefined : rest.find(({ weight }) => weight !== 'symptom' && weight !== 'harmless');
+  const rootCause = own[0] ?? fallback ?? null;
+
+  const diagnosed = incidents.map(({ group: { outages, lines }, findings }, i) => ({
+    outages,
+    lines,
+    cause: i === 0 ? rootCause : (findings[0] ?? null),
+  }));
+  const told = new Set([rootCause?.id, ...diagnosed.map(({ cause }) => cause?.id)]);
+  const others = [...own, ...rest].filter(({ id }) => !told.has(id) && told.add(id).has(id));
+  return { rootCause, incidents: diagnosed, others };
+}
+
+function gatherClues(timeline: LogTimeline, sightings: readonly (readonly Episode[])[]): Clues {
+  const { servers, members } = timeline;
+  const faults = sightings
+    .flat()
+    .flatMap(({ bursts }) => bursts)
+    .sort((a, b) => a.quote.atMs - b.quote.atMs);
+  return {
+    timeline,
+    faults,
+    fatal: faults.filter((fault) => fault.match.rule.weight === 'fatal' && takesServerOut(fault)),
+    longestStallMs: faults.reduce((ms, { stall }) => Math.max(ms, stall === null ? 0 : stall.toMs - stall.fromMs), 0),
+    sharedIds: duplicateIdFindings(servers),
+    standalones: standaloneFindings(servers, faults),
+    lacksLogs: servers.filter(({ role }) => role === 'server').length < Math.max(2, members.length),
+  };
+}
+
+function explain(group: OutageGroup, clues: Clues): Explanation {
+  const { signs, lines } = group;
+  const { timeline, sharedIds, standalones } = clues;
+  const isData = group.outages[0].kind === 'data';
+  const nearby = isData ? [] : suspectsOf(group, clues);
+  // A server that stays out is missed again in later incidents.
+  const shown = signs
+    .flatMap(({ fault }) => fault ?? [])
+    .filter(({ quote }) => quote.atMs <= lines.toMs)
+    .sort((a, b) => a.quote.atMs - b.quote.atMs);
+
+  const { losses, absences } = lossesAndAbsences(group);
+  const stepDown = shown.findLast(({ match }) => match.rule.ends === 'quorum');
+  const majority = stepDown === undefined ? null : findStoppedMajority(timeline, stepDown, nearby);
+  const combined = [...losses.map(({ finding }) => finding), ...(majority === null ? [] : [majority]), ...absences];
 
   // Servers that share an ID can cause any outage, but a standalone server can't bring down the others' leader.
   const misconfigurations = losses.length > 0 ? sharedIds : [...sharedIds, ...standalones];
+  const explained = new Set([...misconfigurations, ...combined].flatMap(({ explains }) => explains ?? []));
+  const isUnexplained = ({ match }: Fault): boolean => !explained.has(match.rule.id);
+  const signals = { losses, majority, absences, faults: shown.filter(isUnexplained), untilMs: lines.toMs };
+  const { findings, reports, causes } = findCauses(signals, nearby.filter(isUnexplained));
+
+  const involved = new Set([...reports, ...causes]);
   const causeIds = new Set([...misconfigurations.map(({ id }) => id), ...causes.map(({ match }) => match.rule.id)]);
-  const outageIds = new Set([...findingIds, ...reports.map(({ match }) => match.rule.id)]);
-  const isInvolved = ({ id }: Finding): boolean => causeIds.has(id) || outageIds.has(id);
-  const ranked = [...combined, ...single]
+  const ranked = [...misconfigurations, ...findings, ...ruleFindings(asSightings(involved), involved, clues.lacksLogs)]
     .filter(({ id }) => !explained.has(id))
     .sort((a, b) => rankOf(a) - rankOf(b) || Number(causeIds.has(b.id)) - Number(causeIds.has(a.id)) || a.atMs - b.atMs);
-  const findings = [...ranked.filter(isInvolved), ...ranked.filter((finding) => !isInvolved(finding))];
-
-  const rootCause = findings.find((each) => isInvolved(each) || (each.weight !== 'symptom' && each.weight !== 'harmless')) ?? null;
-  return { rootCause, others: findings.filter((finding) => finding !== rootCause) };
+  return { group, combined, involved, hasCause: causeIds.size > 0, findings: ranked };
 }
 
-/** A restart shows that a leader was lost even if no follower reports it. A follower's restart is returned separately. */
-function findLosses(timeline: LogTimeline): { readonly losses: readonly DiagnosedLoss[]; readonly restart: Finding | null } {
-  const losses = findLeaderLosses(timeline);
-  const restart = losses.length > 0 ? null : findRestart(timeline);
-  if (restart === null) return { losses, restart };
+/** The incident's own entries, and the faults that were still in effect when it began. */
+function suspectsOf({ signs, lines }: OutageGroup, { faults, fatal, longestStallMs }: Clues): Fault[] {
+  const fromMs = signs[0]?.fromMs ?? lines.fromMs;
+  const earlier = fatal.filter((fault) => fault.quote.atMs < lines.fromMs && recoveryMs(fault) > fromMs);
 
-  const { server, wasLeader, fromMs, toMs, finding } = restart;
-  return wasLeader ? { losses: [{ leader: server, atMs: fromMs, untilMs: toMs, finding }], restart: null } : { losses, restart: finding };
+  // A stall is logged when it ends, which may be after the next incident has begun.
+  const logged = between(faults, ({ quote }) => quote.atMs, lines.fromMs, lines.toMs + longestStallMs);
+  return [...earlier, ...logged.filter(({ quote, stall }) => (stall?.fromMs ?? quote.atMs) <= lines.toMs)];
 }
 
-function lacksLogs(servers: readonly LoggedServer[]): boolean {
-  return servers.filter(({ role }) => role === 'server').length < Math.max(2, serverNames(servers).length);
+/** A restart shows that a leader was lost even if no follower reports it. */
+function lossesAndAbsences({ signs }: OutageGroup): { readonly losses: DiagnosedLoss[]; readonly absences: Finding[] } {
+  const losses = signs.flatMap(({ loss }) => loss ?? []);
+  const departures = signs.flatMap(({ departure }) => departure ?? []);
+  if (losses.length > 0) return { losses, absences: departures };
+
+  const restarts = signs.flatMap(({ restart }) => restart ?? []);
+  const ofLeader = restarts.find(({ wasLeader }) => wasLeader);
+  if (ofLeader === undefined) return { losses, absences: [...departures, ...restarts.map(({ finding }) => finding)] };
+
+  const { server, fromMs, toMs, finding } = ofLeader;
+  return { losses: [{ leader: server, witness: server, sinceMs: fromMs, atMs: fromMs, untilMs: toMs, finding }], absences: departures };
+}
+
+/** Makes one episode of the faults of each server and rule. */
+function asSightings(faults: ReadonlySet<Fault>): Episode[][] {
+  const byRule = new Map<string, Fault[]>();
+  for (const fault of faults) {
+    const key = `${fault.server.name} ${fault.match.rule.id} ${fault.match.groups['sid']}`;
+    if (byRule.get(key)?.push(fault) === undefined) byRule.set(key, [fault]);
+  }
+  return [...byRule.values()].map((bursts) =>
+    bursts
+      .slice(0, 1)
+      .map(({ server, recoveries, ...first }) => ({ ...first, ...joinBursts(bursts, () => false)[0], server, recoveries, bursts })),
+  );
+}
+
+/** Of two equal outages, the one with the more definite cause comes first. */
+function compareIncidents(a: Explanation, b: Explanation): number {
+  const rank = ({ findings: [cause] }: Explanation): number => (cause === undefined ? RULE_WEIGHTS.length : rankOf(cause));
+  return compareOutages(a.group.outages[0], b.group.outages[0]) || rank(a) - rank(b);
+}
+
+/** ZooKeeper logs nothing when it's told to stop, so a shutdown shows only as peers that vanish just before all logs end. */
+function isShutdown({ group: { outages, signs }, findings: [cause] }: Explanation, endMs: number): boolean {
+  const isAtEnd = outages.every(({ fromMs }) => endMs - fromMs < ABSENCE_MS_MIN);
+  const losesLeader = signs.some(
+    ({ kind, end, fault }) => end !== 'recovered' && (kind === 'leader' || fault?.match.rule.id === 'leader-closed'),
+  );
+  return isAtEnd && losesLeader && (cause === undefined || STOP_IDS.includes(cause.id));
 }
 
 /** A server that failed to start and later ran doesn't explain what's wrong now. */

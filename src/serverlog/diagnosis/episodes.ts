@@ -1,12 +1,15 @@
 /** Groups the entries that rules matched into episodes, and leaves out those that belong to a normal start or election. */
 import { joinBursts, type RuleMatches } from '../rule-matches.ts';
-import { correctClockSkew, lastIndexAtOrBefore, type LoggedServer } from '../timeline.ts';
+import type { TimeSpan, Writable } from '../source.ts';
+import { between, correctClockSkew, lastIndexAtOrBefore, type LoggedServer } from '../timeline.ts';
 
 /** A burst of entries of one server or client that match one rule. The times are corrected for clock skew. */
 export interface Fault extends Readonly<RuleMatches> {
   readonly server: LoggedServer;
   /** The session that the quoted entry names; null if it names none. */
   readonly session: string | null;
+  /** The quoted stall, together with those that directly precede and follow it; null if the entry isn't about a stall. */
+  readonly stall: TimeSpan | null;
   /** The times at which it worked, in order. If the entries are about a peer, the times at which it had contact with that peer. */
   readonly recoveries: readonly number[];
 }
@@ -20,15 +23,17 @@ export interface Episode extends Readonly<RuleMatches>, Pick<Fault, 'server' | '
 export const TRANSIENT_MS_MAX = 60_000;
 /** A client retries within this time, so an entry that follows a problem so closely is part of it. */
 const RETRY_MS = 5000;
+/** A stall that begins this soon after another leaves no time to catch up. */
+const CATCH_UP_MS = 250;
 const SESSION = /session ?(?:id)?[ =]*(0x[1-9a-f][\da-f]*)/i;
 
 /** Returns one list of episodes for each source, rule, and peer. */
 export function findEpisodes(servers: readonly LoggedServer[]): Episode[][] {
   const recoveries = recoveryTimes(servers);
   return servers.flatMap((server) => {
-    const sightings = server.sources.flatMap((source) =>
-      [...source.sightings.values()].map((bursts) => listEpisodes(bursts, server, recoveries)),
-    );
+    const matches = server.sources.flatMap((source) => [...source.sightings.values()]);
+    const history = { times: recoveries, stalls: addUpStalls(matches, server), partings: partingTimes(matches, server) };
+    const sightings = matches.map((bursts) => listEpisodes(bursts, server, history));
     const all = sightings.flat();
     const causes = all.filter(({ match }) => match.rule.explains !== undefined);
     // A server expires the session of any client that exits, whatever else is going on.
@@ -52,8 +57,44 @@ export function lengthMs({ firstMs, lastMs }: Episode): number {
   return lastMs - firstMs;
 }
 
+/** Whether the log has the INFO lines that would show a recovery. */
+export function logsInfo({ sources }: LoggedServer): boolean {
+  return sources.some(({ hasInfo }) => hasInfo);
+}
+
+/** What else a server's log shows. */
+interface History {
+  readonly times: ReadonlyMap<string, number[]>;
+  readonly stalls: ReadonlyMap<RuleMatches, TimeSpan>;
+  readonly partings: readonly number[];
+}
+
+/** Maps each stall to the run of consecutive stalls that it's part of. */
+function addUpStalls(matches: readonly RuleMatches[][], { aheadMs }: LoggedServer): Map<RuleMatches, TimeSpan> {
+  const stalls = matches
+    .filter(([first]) => first?.match.rule.isStall === true)
+    .flat()
+    .map((burst) => ({ burst, fromMs: burst.quote.atMs - aheadMs - Number(burst.match.groups['ms']), toMs: burst.quote.atMs - aheadMs }));
+
+  const runs = new Map<RuleMatches, TimeSpan>();
+  let run: Writable<TimeSpan> | null = null;
+  for (const { burst, fromMs, toMs } of stalls.sort((a, b) => a.fromMs - b.fromMs)) {
+    if (run === null || fromMs > run.toMs + CATCH_UP_MS) run = { fromMs, toMs };
+    run.toMs = Math.max(run.toMs, toMs);
+    runs.set(burst, run);
+  }
+  return runs;
+}
+
+/** Without INFO lines, only the loss of a leader or a follower shows that the server had one until then. */
+function partingTimes(matches: readonly RuleMatches[][], server: LoggedServer): number[] {
+  if (logsInfo(server)) return [];
+  const partings = matches.filter(([first]) => first?.match.rule.ends === 'following' || first?.match.rule.id === 'follower-lost');
+  return partings.flat().map(({ firstMs }) => firstMs - server.aheadMs - 1);
+}
+
 /** A recovery ends an episode of a problem that keeps a process from working. Other problems, such as a slow fsync, go on while it works. */
-function listEpisodes(uncorrected: readonly RuleMatches[], server: LoggedServer, times: ReadonlyMap<string, number[]>): Episode[] {
+function listEpisodes(uncorrected: readonly RuleMatches[], server: LoggedServer, { times, stalls, partings }: History): Episode[] {
   const [first] = uncorrected;
   if (first === undefined) return [];
   const { rule, groups } = first.match;
@@ -61,8 +102,12 @@ function listEpisodes(uncorrected: readonly RuleMatches[], server: LoggedServer,
 
   // A server can recover without its peer. That ends an episode too, but only contact with the peer shows that the problem is over.
   const peer = rule.canPass === true ? groups['sid'] : undefined;
-  const own = times.get(name) ?? [];
-  const recoveries = peer === undefined ? own : (times.get(`${name} s${peer}`) ?? []);
+  const timesOf = (key: string): readonly number[] => {
+    const logged = times.get(key) ?? [];
+    return rule.canPass === true && partings.length > 0 ? [...logged, ...partings].sort((a, b) => a - b) : logged;
+  };
+  const own = timesOf(name);
+  const recoveries = peer === undefined ? own : timesOf(`${name} s${peer}`);
   const isBreak = (fromMs: number, toMs: number): boolean =>
     [own, recoveries].some((each) => {
       const latestMs = each[lastIndexAtOrBefore(each, (time) => time, toMs)] ?? -Infinity;
@@ -76,14 +121,16 @@ function listEpisodes(uncorrected: readonly RuleMatches[], server: LoggedServer,
     firstMs: burst.firstMs - aheadMs,
     lastMs: burst.lastMs - aheadMs,
     session: SESSION.exec(burst.quote.message)?.[1] ?? null,
+    stall: stalls.get(burst) ?? null,
     server,
     recoveries,
   }));
+  bursts.sort((a, b) => a.firstMs - b.firstMs);
   return joinBursts(bursts, rule.canPass === true || rule.weight === 'fatal' ? isBreak : () => false).map((episode) => ({
     ...episode,
     server,
     recoveries,
-    bursts: bursts.filter(({ firstMs, lastMs }) => firstMs >= episode.firstMs && lastMs <= episode.lastMs),
+    bursts: between(bursts, ({ firstMs }) => firstMs, episode.firstMs, episode.lastMs),
   }));
 }
 
@@ -110,11 +157,9 @@ function recoveryTimes(servers: readonly LoggedServer[]): Map<string, number[]> 
   const note = (key: string, atMs: number): void => void (times.get(key)?.push(atMs) ?? times.set(key, [atMs]));
   for (const { name, facts, sources, aheadMs } of servers) {
     for (const atMs of sources.flatMap(({ connections }) => connections)) note(name, atMs - aheadMs);
-    // A server can be FOLLOWING without ever reaching its leader, so only an entry about being in sync counts.
-    for (const { atMs, pattern } of sources.flatMap(({ events }) => events))
-      if (pattern?.message.includes('UPTODATE') === true) note(name, atMs);
     for (const { shows, about, atMs } of facts) {
-      if (shows === 'established' || shows === 'serves' || shows === 'opens') note(name, atMs);
+      // A server can be FOLLOWING without ever reaching its leader, so only an entry about being in sync counts.
+      if (shows === 'established' || shows === 'syncs' || shows === 'serves' || shows === 'opens') note(name, atMs);
       if (shows === 'hears' || shows === 'follower') for (const key of [`${name} ${about}`, `${about} ${name}`]) note(key, atMs);
     }
   }

@@ -67,7 +67,11 @@ export function stopAdvice(names: string, when: string): string {
   return `Find out what stopped ${names}. Check for a restart or deployment, the kernel's OOM killer, and failed liveness probes ${when}.`;
 }
 
+const HOUR_MS = 3_600_000;
+
 export function roughDurationText(ms: number): string {
   if (ms < 1000) return `${Math.round(ms)} ms`;
-  return ms < 120_000 ? `${Math.round(ms / 100) / 10} s` : `${Math.round(ms / 60_000)} minutes`;
+  if (ms < 120_000) return `${Math.round(ms / 100) / 10} s`;
+  if (ms < 2 * HOUR_MS) return `${Math.round(ms / 60_000)} minutes`;
+  return ms < 48 * HOUR_MS ? `${Math.round((10 * ms) / HOUR_MS) / 10} hours` : `${Math.round((10 * ms) / (24 * HOUR_MS)) / 10} days`;
 }

@@ -1,11 +1,11 @@
 /** Works out why a leader was lost by comparing its log with those of its followers. */
 import { joinWithAnd } from '../../base/english.ts';
-import { formatTimeOfDay } from '../read/timestamp.ts';
 import type { LogEvent } from '../source.ts';
 import { syncLimitMs } from '../states.ts';
-import { lastIndexAtOrBefore, periodAt, type LoggedServer, type LogTimeline } from '../timeline.ts';
+import { between, formatLogSecond, lastIndexAtOrBefore, periodAt, type LoggedServer, type LogTimeline } from '../timeline.ts';
+import { TRANSIENT_MS_MAX } from './episodes.ts';
 import { inTimeOrder, roughDurationText, stopAdvice, toQuote, type Evidence, type Finding } from './finding.ts';
-import { downEvidence } from './stops.ts';
+import { downEvidence, ELECTION_START_MS, findDownServers } from './stops.ts';
 
 interface LeaderLoss {
   readonly leader: LoggedServer;
@@ -16,6 +16,8 @@ interface LeaderLoss {
   readonly after: readonly LogEvent[];
   /** The entry in which the next leader takes over. */
   readonly takeover: LogEvent | undefined;
+  /** When the logs next show a leader, even if its own log is missing; Infinity if they don't. */
+  readonly untilMs: number;
 }
 
 const LOSS_REPORT_RULE_IDS = ['leader-silent', 'leader-closed', 'leader-reset'];
@@ -32,45 +34,83 @@ const CONSEQUENCE_RULE_IDS = [
 /** Followers that lose the same leader report it within this time. */
 const SAME_LOSS_WINDOW_MS = 3000;
 const EVENTS_AFTER = 2000;
-/** Only the latest losses are examined, which keeps the work linear. */
-const LOSSES_MAX = 200;
 
 export interface DiagnosedLoss extends Pick<LeaderLoss, 'leader' | 'atMs'> {
+  /** The server that reports it first. */
+  readonly witness: LoggedServer;
+  /** When the leader had stopped working at the latest. A frozen one is missed only after a timeout. */
+  readonly sinceMs: number;
   /** When the logs next show a leader, or this server's restart; Infinity if they don't. */
   readonly untilMs: number;
   readonly finding: Finding;
 }
 
 /** Returns the losses for which the logs show what happened to the leader, in order. */
-export function findLeaderLosses({ events: all, servers }: LogTimeline): DiagnosedLoss[] {
-  const events = all.filter(isAboutServers);
+export function findLeaderLosses(timeline: LogTimeline): DiagnosedLoss[] {
+  const { servers } = timeline;
+  const events = timeline.events.filter(isAboutServers);
   const losses: DiagnosedLoss[] = [];
   let untilMs = -Infinity;
   const starts = events.flatMap((event, i) => (LOSS_REPORT_RULE_IDS.includes(event.match?.rule.id ?? '') ? [{ event, i }] : []));
-  for (const { event, i } of starts.slice(-LOSSES_MAX)) {
+  for (const { event, i } of starts) {
     if (event.atMs < untilMs) continue;
     const leader = leaderAt(servers, event);
-    if (leader === undefined) continue;
-    const after = events.slice(i, i + EVENTS_AFTER);
-    const near = after.filter(
-      ({ atMs, match, server }) =>
-        server !== leader.name && atMs < event.atMs + SAME_LOSS_WINDOW_MS && LOSS_REPORT_RULE_IDS.includes(match?.rule.id ?? ''),
-    );
-    const reports = near.filter((each, j) => near.findIndex(({ server }) => server === each.server) === j);
-    const loss = { leader, atMs: event.atMs, reports, after, takeover: after.find(({ pattern }) => pattern?.shows === 'established') };
-    const finding = stoppedLeaderFinding(loss, servers) ?? pausedLeaderFinding(loss, servers) ?? partitionedLeaderFinding(loss);
+    const witness = servers.find(({ name }) => name === event.server);
+    if (leader === undefined || witness === undefined) continue;
+
+    const loss = describeLoss(leader, event.atMs, events.slice(i, i + EVENTS_AFTER));
+    const finding = stoppedLeaderFinding(loss, timeline) ?? pausedLeaderFinding(loss, timeline) ?? partitionedLeaderFinding(loss, timeline);
     if (finding === null) continue;
-    losses.push({ leader, atMs: event.atMs, untilMs: loss.takeover?.atMs ?? Infinity, finding });
-    untilMs = Math.max(event.atMs + SAME_LOSS_WINDOW_MS, loss.takeover?.atMs ?? 0);
+
+    const sinceMs = Math.max(finding.silence?.fromMs ?? loss.atMs, loss.atMs - (syncLimitMs(limitSettings(leader, servers)) ?? 0));
+    losses.push({ leader, witness, sinceMs, atMs: loss.atMs, untilMs: loss.untilMs, finding: withLostQuorum(finding, loss, timeline) });
+    untilMs = Math.max(event.atMs + SAME_LOSS_WINDOW_MS, loss.untilMs < Infinity ? loss.untilMs : 0);
   }
   return losses;
 }
 
-/** One finding for each way in which a leader was lost, about the latest time that it happened. */
-export function leaderLossFindings(losses: readonly DiagnosedLoss[]): Finding[] {
-  const found = new Map<string, Finding>();
-  for (const { finding } of losses) found.set(finding.id, { ...finding, count: (found.get(finding.id)?.count ?? 0) + 1 });
-  return [...found.values()];
+function describeLoss(leader: LoggedServer, atMs: number, after: readonly LogEvent[]): LeaderLoss {
+  const near = between(after, (event) => event.atMs, atMs, atMs + SAME_LOSS_WINDOW_MS).filter(
+    ({ match, server }) => server !== leader.name && LOSS_REPORT_RULE_IDS.includes(match?.rule.id ?? ''),
+  );
+  const reports = near.filter((each, i) => near.findIndex(({ server }) => server === each.server) === i);
+
+  // If the next leader's log is missing, a later takeover belongs to another incident.
+  const backMs = after.find(({ pattern }) => pattern?.shows === 'established' || pattern?.shows === 'syncs')?.atMs ?? Infinity;
+  const takeover = between(after, (event) => event.atMs, backMs, backMs + SAME_LOSS_WINDOW_MS).find(
+    ({ pattern }) => pattern?.shows === 'established',
+  );
+  return { leader, atMs, reports, after, takeover, untilMs: takeover?.atMs ?? backMs };
+}
+
+/** Adds the other servers that were down, if that's why no election could replace the leader. */
+function withLostQuorum(finding: Finding, { leader, atMs, untilMs }: LeaderLoss, timeline: LogTimeline): Finding {
+  const down = untilMs - atMs > ELECTION_START_MS ? findDownServers(leader, atMs, timeline) : [];
+  if (down.length === 0 || down.length + 1 < timeline.members.length / 2) return finding;
+
+  const wasMissed = (name: string): boolean =>
+    timeline.servers.some(({ facts }) => {
+      const latest = between(facts, (fact) => fact.atMs, -Infinity, atMs - ELECTION_START_MS).findLast(({ about }) => about === name);
+      return latest?.shows === 'loses';
+    });
+  const names = joinWithAnd(down.map(({ name }) => name));
+  const state = down.every(({ name }) => wasMissed(name)) ? 'already down' : 'down too';
+  return {
+    ...finding,
+    title: `${finding.title}, and ${names} ${down.length === 1 ? 'was' : 'were'} ${state}`,
+    summary: `Without ${joinWithAnd([leader.name, ...down.map(({ name }) => name)])}, there was no quorum. ${finding.summary}`,
+    evidence: inTimeOrder([...finding.evidence, ...down.flatMap(({ evidence }) => evidence)]),
+    steps: [
+      ...finding.steps,
+      `Find out why ${names} ${down.length === 1 ? 'was' : 'were'} down, and alert on each server that leaves the quorum.`,
+    ],
+  };
+}
+
+/** The settings of the first server whose log gives its sync limit. */
+function limitSettings(leader: LoggedServer, servers: readonly LoggedServer[]): ReadonlyMap<string, number> {
+  const all = [leader, ...servers].flatMap(({ sources }) => sources.map((source) => source.settings));
+  return all.find((each) => syncLimitMs(each) !== null) ?? new Map();
 }
 
 /** Busy clients would otherwise push the evidence out of the events that are examined. */
@@ -107,11 +147,11 @@ function reportEvidence({ reports }: LeaderLoss, what: string): Evidence {
 }
 
 function commonFindingFields(loss: LeaderLoss, summary: string) {
-  const { takeover, atMs } = loss;
+  const { takeover, atMs, untilMs } = loss;
   const outcome =
-    takeover === undefined
+    untilMs === Infinity
       ? 'These logs show no new leader afterward.'
-      : `${takeover.server} took over ${roughDurationText(takeover.atMs - atMs)} later.`;
+      : `${takeover?.server ?? 'Another server'} took over ${roughDurationText(untilMs - atMs)} later.`;
   return {
     weight: 'likely',
     summary: `${summary} ${outcome}`,
@@ -123,54 +163,48 @@ function commonFindingFields(loss: LeaderLoss, summary: string) {
   } as const;
 }
 
-function stoppedLeaderFinding(loss: LeaderLoss, servers: readonly LoggedServer[]): Finding | null {
-  const { leader, atMs, after, reports } = loss;
+function stoppedLeaderFinding(loss: LeaderLoss, timeline: LogTimeline): Finding | null {
+  const { leader, atMs, reports } = loss;
   const { name } = leader;
-  const down = downEvidence(name, atMs, { servers, events: after });
+  const down = downEvidence(name, atMs, timeline);
   if (down === null) return null;
 
   const what =
     reports[0]?.match?.rule.id === 'leader-silent' ? 'that the leader stopped responding' : 'that the connection to the leader closed';
   return {
-    ...commonFindingFields(loss, 'Its process ended, and the followers lost their connections.'),
+    ...commonFindingFields(loss, `${name}'s process ended, and the followers lost their connections.`),
     explains: [...CONSEQUENCE_RULE_IDS, 'peer-refuses'],
     id: 'leader-stopped',
     title: `The leader, ${name}, stopped or was killed`,
     evidence: inTimeOrder([reportEvidence(loss, what), ...down, ...takeoverEvidence(loss)]),
-    steps: [stopAdvice(name, `at ${formatTimeOfDay(atMs).slice(0, 8)}`)],
+    steps: [stopAdvice(name, `at ${formatLogSecond(atMs, timeline)}`)],
     scenario: 'failures/leader-crash',
   };
 }
 
 /** A leader that's running steps down within a tick of its followers' timeouts. One that stays silent beyond that wasn't running. */
-function pausedLeaderFinding(loss: LeaderLoss, servers: readonly LoggedServer[]): Finding | null {
+function pausedLeaderFinding(loss: LeaderLoss, timeline: LogTimeline): Finding | null {
   const { leader, atMs, reports, after } = loss;
   const { name, silences } = leader;
   const silence = silences[lastIndexAtOrBefore(silences, ({ before }) => before.atMs, atMs)];
   const timeouts = reports.filter(({ match }) => match?.rule.id === 'leader-silent');
-  const settings = [leader, ...servers]
-    .flatMap(({ sources }) => sources.map((source) => source.settings))
-    .find((each) => syncLimitMs(each) !== null);
-  const limitMs = settings === undefined ? null : syncLimitMs(settings);
-  const tickMs = settings?.get('tickTime') ?? 2000;
+  const settings = limitSettings(leader, timeline.servers);
+  const limitMs = syncLimitMs(settings);
+  const tickMs = settings.get('tickTime') ?? 2000;
   if (silence === undefined || timeouts.length === 0 || silence.after.atMs < atMs + tickMs) return null;
   // A leader that still has a quorum has no reason to log anything.
   const stepsDown = after.find(({ server, pattern }) => server === name && (pattern?.shows === 'resigns' || pattern?.state === 'looking'));
-  if (
-    stepsDown === undefined ||
-    stepsDown.atMs > silence.after.atMs + (limitMs ?? 10_000) ||
-    (loss.takeover?.atMs ?? Infinity) > silence.after.atMs
-  )
+  if (stepsDown === undefined || stepsDown.atMs > silence.after.atMs + (limitMs ?? 10_000) || loss.untilMs > silence.after.atMs)
     return null;
   const fromMs = silence.before.atMs;
   const toMs = silence.after.atMs;
   const seconds = Math.floor((toMs - Math.max(fromMs, atMs - (limitMs ?? 0))) / 1000);
-  const limits = `Review the failover timeout. Followers give up after ${roughDurationText(limitMs ?? 0)} (tickTime=${settings?.get('tickTime')}, syncLimit=${settings?.get('syncLimit')}).`;
+  const limits = `Review the failover timeout. Followers give up after ${roughDurationText(limitMs ?? 0)} (tickTime=${settings.get('tickTime')}, syncLimit=${settings.get('syncLimit')}).`;
   return {
     ...commonFindingFields(loss, 'Its followers timed out and started an election.'),
     explains: [...CONSEQUENCE_RULE_IDS, ...(sessionsExpiredOnWaking(after, name, toMs) ? ['session-timed-out'] : [])],
     id: 'leader-frozen',
-    title: `The leader, ${name}, froze for at least ${seconds} seconds`,
+    title: `The leader, ${name}, froze for at least ${seconds < 120 ? `${seconds} seconds` : roughDurationText(seconds * 1000)}`,
     evidence: [
       { server: name, text: `${name} logs nothing for ${roughDurationText(toMs - fromMs)}.`, quotes: [silence.before, silence.after] },
       reportEvidence({ ...loss, reports: timeouts }, 'a timeout while reading from it'),
@@ -178,7 +212,7 @@ function pausedLeaderFinding(loss: LeaderLoss, servers: readonly LoggedServer[])
       { server: name, text: `${name} resumes and steps down.`, quotes: [toQuote(stepsDown)] },
     ],
     steps: [
-      `Find out why ${name} froze. Check its GC log, swap activity, and VM pauses from ${formatTimeOfDay(fromMs).slice(0, 8)} to ${formatTimeOfDay(toMs).slice(0, 8)}.`,
+      `Find out why ${name} froze. Check its GC log, swap activity, and VM pauses from ${formatLogSecond(fromMs, timeline)} to ${formatLogSecond(toMs, timeline)}.`,
       ...(limitMs === null ? [] : [limits]),
     ],
     scenario: 'failures/deposed-leader',
@@ -188,19 +222,20 @@ function pausedLeaderFinding(loss: LeaderLoss, servers: readonly LoggedServer[])
 
 /** A leader that resumes after a pause finds all sessions overdue, but it no longer has the quorum to close them. */
 function sessionsExpiredOnWaking(events: readonly LogEvent[], name: string, wokeMs: number): boolean {
-  const expirations = events.filter(({ match }) => match?.rule.id === 'session-timed-out');
+  const expirations = events.filter(({ match, atMs }) => match?.rule.id === 'session-timed-out' && atMs < wokeMs + TRANSIENT_MS_MAX);
   return expirations.length > 0 && expirations.every(({ server, atMs }) => server === name && atMs - wokeMs < SAME_LOSS_WINDOW_MS);
 }
 
 /** Both ends see the connection fail in the same way at the same time, so neither of them closed it. */
-function partitionedLeaderFinding(loss: LeaderLoss): Finding | null {
+function partitionedLeaderFinding(loss: LeaderLoss, timeline: LogTimeline): Finding | null {
   const { leader, atMs, reports, after } = loss;
   const { name } = leader;
   if (reports.some(({ match }) => match?.rule.id === 'leader-closed')) return null;
   const near = after.filter((event) => event.server === name && event.atMs < atMs + SAME_LOSS_WINDOW_MS);
   const failure = reports.some(({ match }) => match?.rule.id === 'leader-reset') ? /timed out|reset|abort/ : /timed out/;
   const own = near.find(({ match, exception }) => match?.rule.id.startsWith('follower-') === true && failure.test(exception ?? ''));
-  const stepsDown = after.find(({ server, match }) => server === name && match?.rule.id === 'quorum-lost');
+  const soon = between(after, (event) => event.atMs, atMs, atMs + TRANSIENT_MS_MAX);
+  const stepsDown = soon.find(({ server, match }) => server === name && match?.rule.id === 'quorum-lost');
   if (own === undefined || stepsDown === undefined || reports.length < 2) return null;
   return {
     ...commonFindingFields(loss, 'It kept running, but its connections to the followers failed at both ends.'),
@@ -213,7 +248,7 @@ function partitionedLeaderFinding(loss: LeaderLoss): Finding | null {
       ...takeoverEvidence(loss),
     ]),
     steps: [
-      `Check ${name}'s network. Look at its interface, firewall rules, and any proxy or service mesh at ${formatTimeOfDay(atMs).slice(0, 8)}.`,
+      `Check ${name}'s network. Look at its interface, firewall rules, and any proxy or service mesh at ${formatLogSecond(atMs, timeline)}.`,
     ],
     scenario: 'failures/leader-in-minority',
   };

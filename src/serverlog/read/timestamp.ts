@@ -85,6 +85,18 @@ export function formatTimeOfDay(atMs: number): string {
   return `${part(3_600_000, 24)}:${part(60_000, 60)}:${part(1000, 60)}.${String(ms % 1000).padStart(3, '0')}`;
 }
 
+/** Such as 2026-03-06. */
+export function formatDate(atMs: number): string {
+  const days = Math.floor(atMs / DAY_MS);
+  let year = 1970 + Math.floor(days / 366);
+  while (daysSinceEpoch(year + 1, 1, 1) <= days) year += 1;
+  let month = 12;
+  while (daysSinceEpoch(year, month, 1) > days) month -= 1;
+
+  const day = days - daysSinceEpoch(year, month, 1) + 1;
+  return [year, month, day].map((part) => String(part).padStart(2, '0')).join('-');
+}
+
 /** Logs without dates are placed in January 1970. */
 export function hasDate(atMs: number): boolean {
   return atMs > 365 * DAY_MS;

@@ -68,13 +68,17 @@ export const REQUEST_RULES: readonly LogRule[] = [
     id: 'standalone-refusal',
     weight: 'likely',
     reach: 'ensemble',
+    losesData: true,
     isInfo: true,
     when: REFUSAL,
     // A server without any data is at 0x0 in either mode, so then only the client's zxid tells.
     only: ({ seen = '', zxid = '' }, { isMember }) => !isMember && IN_EPOCH_ZERO.test(zxid === '0x0' ? seen : zxid),
-    title: '{who} seems to run standalone, so the servers may not form an ensemble',
-    why: "It's at {zxid} and refuses {address}, which has seen {seen}. Only a standalone server writes in epoch 0. Either the client moves between servers that each have their own data, or a single server's data was reset.",
-    steps: [JOIN_ADVICE, 'If there is only one server, restart the client. Also check that dataDir is on persistent storage.'],
+    title: '{who} lacks data that a client has seen, so its data may have been reset',
+    why: "It's at {zxid} and refuses {address}, which has seen {seen}. Only a standalone server writes in epoch 0, and it has no leader to get the data from.",
+    steps: [
+      'If the data was reset on purpose, restart the client. Otherwise, check that dataDir is on persistent storage.',
+      `If the client also connects to other servers, join them in one ensemble. ${JOIN_ADVICE}`,
+    ],
   },
   {
     id: 'client-ahead',

@@ -68,6 +68,8 @@ export interface LogRule {
   readonly explains?: readonly string[];
   /** The outage that the entry reports: a leader has lost its quorum, a follower and its leader have parted, or a session is gone. */
   readonly ends?: 'quorum' | 'following' | 'session';
+  /** Whether the entry shows that data was lost or has diverged. */
+  readonly losesData?: boolean;
   /** Whether the entry is logged after a stall, whose length is the group `ms`. */
   readonly isStall?: boolean;
   /** Empty if the entry isn't worth showing. */

@@ -153,6 +153,7 @@ export const STORAGE_RULES: readonly LogRule[] = [
   {
     id: 'digest-mismatch',
     weight: 'cause',
+    losesData: true,
     when: /Digests are not matching|First digest mismatch on txn/,
     title: "{who}'s data doesn't match the leader's digest",
     why: 'Its znodes may differ from those of the other servers.',

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { logsJson } from '../../../src/cli/operate/logs-json.ts';
 import { progressBar } from '../../../src/cli/operate/progress-bar.ts';
 import { fixtures } from '../../datadir/files.ts';
-import { FROZEN, logLine, sample, SAMPLES } from '../../serverlog/read.ts';
+import { FROZEN, logLine, sample, SAMPLES, sixIncidents } from '../../serverlog/read.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 import { expectTexts } from '../../support/messages.ts';
@@ -40,6 +40,16 @@ test('logs --json keeps its format, and adds the root cause', async () => {
     server: 's1',
     cause: expect.stringContaining('No snapshot found'),
   });
+});
+
+test('logs lists the other incidents after the worst, as text and as JSON', async () => {
+  const stdin = sixIncidents();
+  const { out } = await zablab(['logs', '-'], { stdin });
+  expect(out.replaceAll(/\s+/g, ' ')).toMatch(/worst of 7 incidents\. At 10:05:31, .* for 49\.4 s\..* Other incidents - 10:10:23: /);
+
+  const { incidents, rootCause, findings } = logsJson.parse(JSON.parse((await zablab(['logs', '-', '--json'], { stdin })).out));
+  expect(incidents[0]?.outages[0]).toMatchObject({ kind: 'leader', server: null, end: 'recovered', durationMs: 49_362 });
+  expect([incidents.length, incidents[0]?.cause, findings[0]?.id]).toEqual([7, rootCause, 'leader-stopped']);
 });
 
 test('a file that is named twice is read once', async () => {

@@ -8,7 +8,7 @@ import { Slider } from '../../browser/ui/Slider.tsx';
 import { StepBadge } from '../../browser/ui/StepBadge.tsx';
 import { useSize } from '../../browser/use-size.ts';
 import { roleBarText, INCIDENT_TEXT, laneText, twoLeadersText, silentLeaderText, stepThroughText } from '../../text/incident.ts';
-import { LogLocationLink } from './QuotedLine.tsx';
+import { LogLocationLink, LogTime } from './QuotedLine.tsx';
 
 const VISIBLE_ROWS = { closed: 3, open: 13 };
 
@@ -52,7 +52,7 @@ export function IncidentTimeline({ incident }: { readonly incident: Incident }):
         <ol className="incident-events">
           {shown.map((event) => (
             <li key={event.index} aria-current={event.index === cursor ? 'true' : undefined}>
-              <time>{event.atMs === 0 ? '' : formatTimeOfDay(event.atMs)}</time>
+              <LogTime atMs={event.atMs} />
               <span>
                 <b>{event.server}</b> {event.text}
               </span>

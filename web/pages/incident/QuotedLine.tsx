@@ -1,8 +1,8 @@
 /** A log line with a link that shows it in its file. */
-import { useEffect, useState, type ReactElement } from 'react';
+import { createContext, use, useEffect, useState, type ReactElement } from 'react';
 import { Button, DialogTrigger } from 'react-aria-components';
-import { formatTimeOfDay } from '../../../src/serverlog/read/timestamp.ts';
 import type { LogQuote } from '../../../src/serverlog/source.ts';
+import { formatLogTime } from '../../../src/serverlog/timeline.ts';
 import { Popover } from '../../browser/ui/Popover.tsx';
 import { INCIDENT_TEXT } from '../../text/incident.ts';
 import type { LogExcerpt } from '../../worker/jobs/read-files.ts';
@@ -10,12 +10,20 @@ import { readExcerpt } from './opened-files.ts';
 
 type LogLocation = Pick<LogQuote, 'file' | 'line'>;
 
+/** Whether the logs cover more than one date. */
+export const SpansDays = createContext(false);
+
+export function LogTime({ atMs }: { readonly atMs: number }): ReactElement {
+  const spansDays = use(SpansDays);
+  return <time>{atMs === 0 ? '' : formatLogTime(atMs, { spansDays })}</time>;
+}
+
 export function QuotedLogLine({ quote }: { readonly quote: LogQuote }): ReactElement {
   const { atMs, message, exception } = quote;
   return (
     <div className="incident-quote" translate="no">
       <LogLocationLink place={quote} />
-      <time>{atMs === 0 ? '' : formatTimeOfDay(atMs)}</time>
+      <LogTime atMs={atMs} />
       <span>{[message, exception ?? ''].filter((text) => text !== '').join('\n')}</span>
     </div>
   );

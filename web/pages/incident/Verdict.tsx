@@ -1,18 +1,56 @@
 /** The incident report: the likely root cause, its evidence, and what to do, followed by the timeline. */
-import type { ReactElement } from 'react';
+import { useState, type ReactElement } from 'react';
 import { knownBugText, occurrencesText, type Finding } from '../../../src/serverlog/diagnosis/finding.ts';
 import { hasDate } from '../../../src/serverlog/read/timestamp.ts';
 import { NO_ROOT_CAUSE } from '../../../src/serverlog/report.ts';
-import type { Incident } from '../../../src/view/incident.ts';
+import type { Incident, IncidentChoice } from '../../../src/view/incident.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { StepBadge } from '../../browser/ui/StepBadge.tsx';
 import { openFromLibrary } from '../../run/open-run.ts';
 import { addressOf } from '../../store/route.ts';
 import { coverageText, dateText, INCIDENT_TEXT, UNRECOGNIZED_NOTE } from '../../text/incident.ts';
 import { IncidentTimeline } from './IncidentTimeline.tsx';
-import { QuotedLogLine } from './QuotedLine.tsx';
+import { QuotedLogLine, SpansDays } from './QuotedLine.tsx';
 
 export function IncidentVerdict({ incident }: { readonly incident: Incident }): ReactElement {
+  const [picked, setPicked] = useState<IncidentChoice | null>(null);
+  const { choices, spansDays } = incident;
+  const chosen = choices.find((choice) => choice === picked) ?? choices[0];
+  return (
+    <SpansDays value={spansDays}>
+      {chosen !== undefined && <IncidentList choices={choices} chosen={chosen} onChoose={setPicked} />}
+      <Verdict key={chosen && choices.indexOf(chosen)} incident={{ ...incident, ...chosen?.details }} />
+    </SpansDays>
+  );
+}
+
+function IncidentList({
+  choices,
+  chosen,
+  onChoose,
+}: {
+  readonly choices: readonly IncidentChoice[];
+  readonly chosen: IncidentChoice;
+  readonly onChoose: (choice: IncidentChoice) => void;
+}): ReactElement {
+  return (
+    <nav className="incident-choices" aria-label={INCIDENT_TEXT.incidents}>
+      <p className="muted">{INCIDENT_TEXT.incidents}</p>
+      <div className="incident-card">
+        {choices.map((choice) => (
+          <button key={`${choice.time} ${choice.cause}`} type="button" aria-current={choice === chosen} onClick={() => onChoose(choice)}>
+            <time>{choice.time}</time>
+            <span>
+              <b>{choice.cause}:</b> {choice.impact} {choice.repeats !== '' && <span className="tag">{choice.repeats}</span>}
+            </span>
+          </button>
+        ))}
+      </div>
+    </nav>
+  );
+}
+
+function Verdict({ incident }: { readonly incident: Incident }): ReactElement {
   const { rootCause, summary, others, window } = incident;
   const atMs = rootCause?.atMs ?? window.fromMs;
   const problems = others.filter(({ weight }) => weight !== 'harmless');

@@ -1,24 +1,27 @@
-/** Finds the widest outage in the logs, and the faults that could have caused it, by how far their harm reaches and when they happened. */
+/** Finds the faults that could have caused an incident, by how far their harm reaches and when they happened. */
 import { syncLimitMs } from '../states.ts';
 import { periodAt, type LoggedServer } from '../timeline.ts';
 import { isOver, recoveryMs, TRANSIENT_MS_MAX, type Fault } from './episodes.ts';
 import type { Finding } from './finding.ts';
 import type { DiagnosedLoss } from './leader-loss.ts';
 
-export interface Outage {
+export interface Causes {
   /** The findings that show the outage by combining entries. */
-  readonly findingIds: readonly string[];
+  readonly findings: readonly Finding[];
   /** The entries that show it on their own. */
   readonly reports: readonly Fault[];
   readonly causes: readonly Fault[];
 }
 
-/** What comparing the entries has shown. */
-interface CombinedFindings {
+/** What shows the incident. */
+interface Signals {
   readonly losses: readonly DiagnosedLoss[];
   readonly majority: Finding | null;
   /** Followers that left or restarted. */
   readonly absences: readonly Finding[];
+  readonly faults: readonly Fault[];
+  /** When the next incident begins. */
+  readonly untilMs: number;
 }
 
 /** When something was found to be gone, at first and at last, and how long it had to be silent for that. */
@@ -30,41 +33,44 @@ interface Detection {
 
 /** For a log that names no timeout. It's tickTime × syncLimit in the sample configuration. */
 const DEFAULT_TIMEOUT_MS = 10_000;
+const DEFAULT_TICK_MS = 2000;
 /** A server leaves its role within this time of an error that it can't work with. */
 const REACTION_MS = 1000;
 
-/** Looks for a lost leader, or else a server that's out of the quorum, or else an ended session. */
-export function findOutage({ losses, majority, absences }: CombinedFindings, all: readonly Fault[]): Outage {
-  const faults = all.filter(({ match: { rule } }) => rule.weight !== 'symptom' && rule.weight !== 'harmless');
-  const stalls = faults.filter(({ match }) => match.rule.isStall === true);
+/** Explains a lost leader, or else a server that's out of the quorum, or else an ended session. */
+export function findCauses({ losses, majority, absences, faults: own, untilMs }: Signals, nearby: readonly Fault[]): Causes {
+  const faults = nearby.filter(({ match: { rule } }) => rule.weight !== 'symptom' && rule.weight !== 'harmless');
+  const stalls = faults.filter(({ stall }) => stall !== null);
   const failures = faults.filter(takesServerOut);
+  const leadsTo = (fault: Fault, report: Fault): boolean => couldLeadTo(fault, report, untilMs);
 
-  const stepDowns = all.filter(({ match }) => match.rule.ends === 'quorum');
+  const stepDowns = own.filter(({ match }) => match.rule.ends === 'quorum');
   if (losses.length > 0 || stepDowns.length > 0) {
     // A delay can only make something time out, and nothing had to if a majority was down.
     const suspects = [...(majority === null ? stalls : []), ...failures].filter(({ server }) => server.role !== 'client');
     const sinceMs = Math.min(...losses.map(({ atMs }) => atMs), ...stepDowns.map(({ firstMs }) => firstMs));
+    const isOwn = new Set(own);
     const isCause = (fault: Fault): boolean =>
       losses.some((loss) => couldCostLeader(fault, loss)) ||
-      stepDowns.some((report) => couldLeadTo(fault, report)) ||
-      (fault.firstMs > sinceMs && keepsServerDown(fault));
-    const findingIds = [...losses.map(({ finding }) => finding.id), ...(majority === null ? [] : [majority.id])];
-    return { findingIds, reports: stepDowns, causes: suspects.filter(isCause) };
+      stepDowns.some((report) => leadsTo(fault, report)) ||
+      (isOwn.has(fault) && fault.firstMs > sinceMs && keepsServerDown(fault));
+    const findings = [...losses.map(({ finding }) => finding), ...(majority === null ? [] : [majority])];
+    return { findings, reports: stepDowns, causes: suspects.filter(isCause) };
   }
 
-  const partings = all.filter(({ match }) => match.rule.ends === 'following');
-  if (failures.length > 0 || partings.length > 0 || absences.length > 0) {
-    const isCause = (stall: Fault): boolean => partings.some((report) => areLinked(stall, report) && couldLeadTo(stall, report));
-    return { findingIds: absences.map(({ id }) => id), reports: [...failures, ...partings], causes: stalls.filter(isCause) };
+  const reports = own.filter(({ match }) => match.rule.ends !== 'session');
+  if (reports.length > 0 || absences.length > 0) {
+    const partings = reports.filter(({ match }) => match.rule.ends === 'following');
+    const isCause = (stall: Fault): boolean => partings.some((report) => areLinked(stall, report) && leadsTo(stall, report));
+    return { findings: absences, reports, causes: stalls.filter(isCause) };
   }
 
-  const sessionEnds = faults.filter(({ match }) => match.rule.ends === 'session');
-  const isCause = (fault: Fault): boolean => sessionEnds.some((report) => reachesSession(fault, report) && couldLeadTo(fault, report));
-  return { findingIds: [], reports: sessionEnds, causes: faults.filter(isCause) };
+  const isCause = (fault: Fault): boolean => own.some((report) => reachesSession(fault, report) && leadsTo(fault, report));
+  return { findings: [], reports: own, causes: faults.filter(isCause) };
 }
 
 /** Whether the fault kept a server from working in the ensemble. One that the server outlived didn't. */
-function takesServerOut(fault: Fault): boolean {
+export function takesServerOut(fault: Fault): boolean {
   const { match, server, lastMs, recoveries } = fault;
   const { rule, reach } = match;
   if (reach === 'ensemble') return true;
@@ -74,7 +80,7 @@ function takesServerOut(fault: Fault): boolean {
   const isFatal = rule.weight === 'fatal';
   const period = periodAt(server, lastMs);
   const hasRole = period !== undefined && period.state !== 'looking' && lastMs <= period.toMs;
-  const hadWorked = recoveries.some((atMs) => atMs < lastMs);
+  const hadWorked = (recoveries[0] ?? Infinity) < lastMs;
   if (!hasRole) return !isOver(fault) || (isFatal && hadWorked);
 
   // A process can take a while to die.
@@ -82,8 +88,8 @@ function takesServerOut(fault: Fault): boolean {
   return leavesRole || (isFatal && !isOver(fault));
 }
 
-/** A server that's still down when the logs end matters more than a failover that came before. */
-function keepsServerDown(fault: Fault): boolean {
+/** Whether the server is still down because of this fault when the logs end. */
+export function keepsServerDown(fault: Fault): boolean {
   const last = fault.server.periods.at(-1);
   const keepsRole = last !== undefined && last.state !== 'looking' && last.toMs - fault.lastMs > DEFAULT_TIMEOUT_MS;
   return fault.match.rule.weight === 'fatal' && !isOver(fault) && !keepsRole;
@@ -102,12 +108,15 @@ function couldCostLeader(fault: Fault, { leader, atMs, untilMs, finding }: Diagn
 }
 
 /** Whether the fault happened at the right time to cause what the report shows. */
-function couldLeadTo(fault: Fault, report: Fault): boolean {
-  const { firstMs, lastMs, match, server } = report;
+function couldLeadTo(fault: Fault, report: Fault, nextIncidentMs: number): boolean {
+  const { firstMs, match, server } = report;
+  // A burst that was merged to save memory may reach into later incidents.
+  const lastMs = report.lastMs < nextIncidentMs ? report.lastMs : firstMs;
   const detection = { firstMs, lastMs, timeoutMs: Number(match.groups['ms'] ?? timeoutOf(server)) };
-  if (fault.match.rule.isStall === true) {
-    // Servers ping each other twice per tick, so a peer gives up only if the stall is as long as the whole timeout.
-    const isLongEnough = match.rule.ends === 'session' || Number(fault.match.groups['ms']) >= detection.timeoutMs;
+  if (fault.stall !== null) {
+    // Servers ping each other twice per tick, so a peer gives up only if the stall is within half a tick of the whole timeout.
+    const tickMs = server.sources.flatMap(({ settings }) => settings.get('tickTime') ?? []).at(-1) ?? DEFAULT_TICK_MS;
+    const isLongEnough = match.rule.ends === 'session' || fault.stall.toMs - fault.stall.fromMs + tickMs / 2 >= detection.timeoutMs;
     return isLongEnough && fillsTimeout(fault, detection);
   }
 
@@ -121,9 +130,8 @@ function lastsUntil(fault: Fault, { firstMs, timeoutMs }: Detection): boolean {
 }
 
 /** Heartbeats are sent several times per timeout, so a stall has to cover most of one to make it run out. */
-function fillsTimeout({ quote, match }: Fault, { firstMs, lastMs, timeoutMs }: Detection): boolean {
-  const stalledSinceMs = quote.atMs - Number(match.groups['ms']);
-  return Math.min(quote.atMs, lastMs) - Math.max(stalledSinceMs, firstMs - timeoutMs) > timeoutMs / 2;
+function fillsTimeout({ stall }: Fault, { firstMs, lastMs, timeoutMs }: Detection): boolean {
+  return stall !== null && Math.min(stall.toMs, lastMs) - Math.max(stall.fromMs, firstMs - timeoutMs) > timeoutMs / 2;
 }
 
 /** Clients, and followers among themselves, play no part in the connection between a follower and its leader. */

@@ -1,0 +1,103 @@
+/** Groups outages into incidents, and says which is worse. */
+import type { TimeSpan } from '../source.ts';
+import { ABSENCE_MS_MIN } from './departures.ts';
+import { TRANSIENT_MS_MAX } from './episodes.ts';
+import type { Outage, Sign } from './outages.ts';
+
+/** Outages that began together, or while there was no leader. */
+export interface OutageGroup {
+  readonly signs: readonly Sign[];
+  /** Worst first. */
+  readonly outages: readonly [Outage, ...Outage[]];
+  /** From the end of the previous incident to the start of the next. Only these entries may explain it. */
+  readonly lines: TimeSpan;
+}
+
+interface OpenGroup {
+  readonly signs: Sign[];
+  readonly outages: Map<string, Outage>;
+  readonly fromMs: number;
+  /** When it had a leader again, or else when its last outage began. */
+  settledMs: number;
+}
+
+/** Outages that begin within this time of an incident are part of it. */
+const AFTERMATH_MS = 5000;
+/** An election normally takes less than this. */
+const FAILOVER_MS_MAX = 3000;
+
+/** Returns the incidents in the order in which they begin. A server that stays out doesn't make later incidents part of its own. */
+export function groupOutages(signs: readonly Sign[]): OutageGroup[] {
+  const groups: OpenGroup[] = [];
+  const latest = new Map<string, OpenGroup>();
+  let current: OpenGroup | undefined;
+
+  for (const sign of signs) {
+    const key = keyOf(sign);
+    const owner = latest.get(key);
+    const earlier = owner?.outages.get(key);
+    const continues = earlier !== undefined && (sign.kind === 'data' || earlier.end === 'open' || sign.fromMs < earlier.toMs);
+    let group = continues ? owner : current;
+    if (group === undefined || (!continues && !belongsTo(sign, group))) {
+      group = { signs: [], outages: new Map(), fromMs: sign.fromMs, settledMs: sign.fromMs };
+      groups.push(group);
+      if (sign.kind !== 'data') current = group;
+    }
+
+    group.signs.push(sign);
+    group.outages.set(key, joinOutages(group.outages.get(key), sign));
+    // Sessions may end every few seconds all day, which mustn't chain incidents together.
+    const prolongs = sign.kind === 'session' ? group.outages.size === 1 : !continues || sign.kind === 'leader';
+    if (prolongs) group.settledMs = Math.max(group.settledMs, settledMsOf(sign));
+    latest.set(key, group);
+  }
+
+  const inTurn = groups.filter(({ outages }) => !outages.has('data'));
+  const places = new Map(inTurn.map((group, i) => [group, i]));
+  return groups.flatMap((group): OutageGroup[] => {
+    const [worst, ...rest] = [...group.outages.values()].sort(compareOutages);
+    const i = places.get(group) ?? NaN;
+    const lines = { fromMs: Math.min(inTurn[i - 1]?.settledMs ?? -Infinity, group.fromMs), toMs: inTurn[i + 1]?.fromMs ?? Infinity };
+    return worst === undefined ? [] : [{ signs: group.signs, outages: [worst, ...rest], lines }];
+  });
+}
+
+/** Negative if `a` is worse. Among outages of one severity, an open one is the worst, and then the longest. */
+export function compareOutages(a: Outage, b: Outage): number {
+  return severityOf(a) - severityOf(b) || Number(b.end === 'open') - Number(a.end === 'open') || b.toMs - b.fromMs - (a.toMs - a.fromMs);
+}
+
+const SEVERITIES = ['data', 'leader', 'server', 'failover', 'brief absence', 'session'] as const;
+
+/** 0 is the worst. */
+export function severityOf({ kind, end, fromMs, toMs }: Outage): number {
+  if (kind === 'leader' && end === 'recovered' && toMs - fromMs < FAILOVER_MS_MAX) return SEVERITIES.indexOf('failover');
+  if (kind === 'server' && end !== 'open' && toMs - fromMs < ABSENCE_MS_MIN) return SEVERITIES.indexOf('brief absence');
+  return SEVERITIES.indexOf(kind);
+}
+
+function keyOf({ kind, server }: Outage): string {
+  return kind === 'server' ? `server ${server}` : kind;
+}
+
+function belongsTo({ kind, fromMs, fault }: Sign, { settledMs, outages }: OpenGroup): boolean {
+  // A session outlives the loss of its server by its timeout.
+  const graceMs = kind === 'session' && outages.has('leader') ? Number(fault?.match.groups['ms'] ?? TRANSIENT_MS_MAX) : 0;
+  return kind !== 'data' && fromMs <= settledMs + graceMs + AFTERMATH_MS;
+}
+
+function settledMsOf({ kind, server, end, fromMs, toMs, loss }: Sign): number {
+  // A frozen server tells its side of the story only once it resumes.
+  const resumesMs = loss?.finding.silence?.toMs ?? (server === null && end === 'recovered' ? toMs : fromMs);
+  if (kind === 'leader') return end === 'open' ? Infinity : Math.max(toMs, Math.min(resumesMs, toMs + TRANSIENT_MS_MAX));
+  return Math.min(resumesMs, fromMs + TRANSIENT_MS_MAX);
+}
+
+/** A measured outage replaces one of unknown length. Of two that don't overlap, the worse one remains. */
+function joinOutages(earlier: Outage | undefined, { kind, server, end, fromMs, toMs }: Outage): Outage {
+  const later = { kind, server, end, fromMs, toMs };
+  if (earlier === undefined || (earlier.end === 'unknown' && end !== 'unknown')) return later;
+  if (end === 'unknown') return earlier;
+  if (earlier.end === 'recovered' && fromMs > earlier.toMs) return compareOutages(earlier, later) <= 0 ? earlier : later;
+  return toMs > earlier.toMs ? { ...earlier, toMs, end } : earlier;
+}

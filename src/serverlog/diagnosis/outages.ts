@@ -1,0 +1,192 @@
+/** Measures the outages in the logs: what was out, from when, and for how long. It doesn't ask why. */
+import type { LoggedFactKind } from '../log-patterns.ts';
+import type { RuleMatch } from '../rules/match.ts';
+import type { TimeSpan } from '../source.ts';
+import { between, firstAfter, periodAt, serversEndMs, type LoggedServer, type LogTimeline } from '../timeline.ts';
+import { findLeaderTerms } from '../two-leaders.ts';
+import { keepsServerDown, takesServerOut } from './causes.ts';
+import { ABSENCE_MS_MIN, findDepartures, isSeenAfter } from './departures.ts';
+import { logsInfo, recoveryMs, TRANSIENT_MS_MAX, type Fault } from './episodes.ts';
+import type { Finding } from './finding.ts';
+import { findLeaderLosses, type DiagnosedLoss } from './leader-loss.ts';
+import { EXIT_MS, findRestarts, type DiagnosedRestart } from './stops.ts';
+
+export const OUTAGE_KINDS = ['data', 'leader', 'server', 'session'] as const;
+/** An `open` outage lasts at least until `toMs`. If its end is `unknown`, so is its length, and `toMs` equals `fromMs`. */
+export const OUTAGE_ENDS = ['recovered', 'open', 'unknown'] as const;
+
+export interface Outage extends TimeSpan {
+  readonly kind: (typeof OUTAGE_KINDS)[number];
+  readonly end: (typeof OUTAGE_ENDS)[number];
+  /** Who was out. Null stands for the whole ensemble if the leader was lost, and otherwise for a follower that the logs don't name. */
+  readonly server: string | null;
+}
+
+/** An outage, and what in the logs shows it. */
+export interface Sign extends Outage {
+  readonly fault?: Fault;
+  readonly loss?: DiagnosedLoss;
+  readonly restart?: DiagnosedRestart;
+  readonly departure?: Finding;
+}
+
+type TimesByServer = ReadonlyMap<LoggedServer, readonly number[]>;
+type Extent = Pick<Outage, 'fromMs' | 'toMs' | 'end'>;
+
+/** Returns the signs in the order in which they begin. Several may show the same outage. */
+export function findOutages(timeline: LogTimeline, faults: readonly Fault[]): Sign[] {
+  const { servers } = timeline;
+  const endMs = serversEndMs(servers);
+  const rejoins = new Map(servers.map((server) => [server, rejoinTimes(server)]));
+  const losses = findLeaderLosses(timeline);
+  const gaps = leaderGaps(timeline, losses, faults, rejoins);
+
+  const departures = findDepartures(timeline, faults).map(({ name, finding }): Sign => ({
+    kind: 'server',
+    server: name,
+    fromMs: finding.atMs,
+    toMs: endMs,
+    end: 'open',
+    departure: finding,
+  }));
+  const oldLeaders = losses.map(({ leader, atMs, finding }): Sign => {
+    const isGone = finding.id === 'leader-stopped' && endMs - atMs >= ABSENCE_MS_MIN && !isSeenAfter(leader.name, atMs + EXIT_MS, servers);
+    return { kind: 'server', server: leader.name, ...extent(atMs, nextTime(rejoins.get(leader), atMs), isGone ? endMs : null) };
+  });
+  const restarts = findRestarts(timeline).flatMap((restart) => restartSigns(restart, servers, gaps, faults, rejoins));
+  const arrivals = new Map(servers.map((server) => [server, factTimes(server, ['follower'])]));
+  const reported = faults.flatMap((fault) =>
+    fault.match.rule.ends === 'following' ? [{ ...partingOutage(fault, rejoins, arrivals), fault }] : faultSigns(fault, endMs),
+  );
+  return [...gaps, ...departures, ...oldLeaders, ...restarts, ...reported].sort((a, b) => a.fromMs - b.fromMs);
+}
+
+function factTimes({ facts }: LoggedServer, kinds: readonly LoggedFactKind[]): number[] {
+  return facts.filter(({ shows }) => kinds.includes(shows)).map(({ atMs }) => atMs);
+}
+
+/** When the server joined a quorum. Old releases don't log that, but no server keeps a role for long without one. */
+function rejoinTimes(server: LoggedServer): number[] {
+  const logged = factTimes(server, ['established', 'syncs']);
+  const lasting = server.periods.filter(({ state, fromMs, toMs }) => {
+    return state !== 'looking' && toMs - fromMs >= TRANSIENT_MS_MAX && nextTime(logged, fromMs - 1) > toMs;
+  });
+  return [...logged, ...lasting.map(({ fromMs }) => fromMs)].sort((a, b) => a - b);
+}
+
+function nextTime(times: readonly number[] | undefined, afterMs: number): number {
+  return firstAfter(times ?? [], (time) => time, afterMs) ?? Infinity;
+}
+
+/** `openUntilMs` is the last time at which the logs show that it lasted, or null if they don't show that. */
+function extent(fromMs: number, recoveredMs: number, openUntilMs: number | null): Extent {
+  if (recoveredMs < Infinity) return { fromMs, toMs: recoveredMs, end: 'recovered' };
+  return openUntilMs === null ? { fromMs, toMs: fromMs, end: 'unknown' } : { fromMs, toMs: Math.max(fromMs, openUntilMs), end: 'open' };
+}
+
+/** The times without a leader. One begins when the leader steps down, or when a majority goes looking for another. */
+function leaderGaps(timeline: LogTimeline, losses: readonly DiagnosedLoss[], faults: readonly Fault[], rejoins: TimesByServer): Sign[] {
+  const { servers, members } = timeline;
+  const quorum = Math.floor(Math.max(3, members.length) / 2) + 1;
+  const terms = servers.flatMap(findLeaderTerms).sort((a, b) => a.fromMs - b.fromMs);
+  const recoveries = [...rejoins.values()].flat().sort((a, b) => a - b);
+  const hasQuorumOfLogs = servers.filter(({ periods }) => periods.length > 0).length >= quorum;
+  const seekers = servers.filter(({ periods }) => periods.at(-1)?.state === 'looking');
+
+  const gapAt = (atMs: number, witness: LoggedServer): Sign => {
+    const openUntilMs = Math.max(...seekers.map(({ lastMs }) => lastMs));
+    const span = extent(atMs, nextTime(recoveries, atMs), openUntilMs >= atMs ? openUntilMs : null);
+    // The servers whose logs are missing may have had a leader.
+    return { kind: 'leader', server: hasQuorumOfLogs ? null : witness.subject, ...span };
+  };
+
+  const stepDowns = faults
+    .filter(({ match }) => match.rule.ends === 'quorum')
+    .map((fault): Sign => {
+      const { server, firstMs } = fault;
+      const leadsSinceMs = periodAt(server, firstMs)?.fromMs ?? firstMs;
+      const isDeposed = between(terms, ({ fromMs }) => fromMs, leadsSinceMs, firstMs).some(({ name }) => name !== server.name);
+      return isDeposed ? { ...ownOutage(server, firstMs, rejoins), fault } : { ...gapAt(firstMs, server), fault };
+    });
+
+  const elections = servers.flatMap((server) =>
+    server.periods.flatMap(({ state, fromMs }, i) => {
+      const before = server.periods[i - 1];
+      if (state !== 'looking' || before === undefined || before.state === 'looking' || before.toMs < fromMs) return [];
+      const lookers = servers.filter((each) => {
+        const period = periodAt(each, fromMs);
+        return period?.state === 'looking' && period.toMs >= fromMs;
+      });
+      const hadWorked = before.fromMs === server.firstMs || nextTime(rejoins.get(server), before.fromMs - 1) <= fromMs;
+      return hadWorked && lookers.length >= quorum ? [gapAt(fromMs, server)] : [];
+    }),
+  );
+
+  const lost = losses.map((loss): Sign => ({ ...gapAt(loss.atMs, loss.witness), fromMs: loss.sinceMs, loss }));
+  return [...lost, ...stepDowns, ...elections].sort((a, b) => a.fromMs - b.fromMs);
+}
+
+/** The time from when a running server leaves the quorum until it's back. */
+function ownOutage(server: LoggedServer, atMs: number, rejoins: TimesByServer): Outage {
+  const openUntilMs = server.periods.at(-1)?.state === 'looking' ? server.lastMs : null;
+  return { kind: 'server', server: server.subject, ...extent(atMs, nextTime(rejoins.get(server), atMs), openUntilMs) };
+}
+
+/** An idle server logs nothing, so its last entry doesn't say when it stopped. A fatal error does, and so do the other servers. */
+function restartSigns(
+  restart: DiagnosedRestart,
+  servers: readonly LoggedServer[],
+  gaps: readonly Sign[],
+  faults: readonly Fault[],
+  rejoins: TimesByServer,
+): Sign[] {
+  const { server, wasLeader, fromMs, toMs } = restart;
+  const noticed = servers.flatMap(({ facts }) => between(facts, ({ atMs }) => atMs, fromMs - EXIT_MS, toMs));
+  const lastWords = between(faults, ({ quote }) => quote.atMs, fromMs - ABSENCE_MS_MIN, fromMs);
+  const stoppedMs = Math.min(
+    noticed.find(({ shows, about }) => shows === 'loses' && about === server.name)?.atMs ?? Infinity,
+    between(gaps, (gap) => gap.fromMs, fromMs - EXIT_MS, toMs)[0]?.fromMs ?? Infinity,
+    lastWords.some((fault) => fault.server === server && fault.match.rule.weight === 'fatal') ? fromMs : Infinity,
+  );
+
+  const back = ownOutage(server, toMs, rejoins);
+  const span = stoppedMs === Infinity || back.end === 'unknown' ? extent(Math.min(stoppedMs, toMs), Infinity, null) : { fromMs: stoppedMs };
+  const own: Sign = { ...back, ...span, restart };
+  return wasLeader ? [own, { kind: 'leader', server: null, ...extent(own.fromMs, Infinity, null) }] : [own];
+}
+
+function faultSigns(fault: Fault, endMs: number): Sign[] {
+  const { match, server, firstMs, lastMs } = fault;
+  const { rule } = match;
+  const instant = extent(firstMs, Infinity, null);
+  if (rule.losesData === true) return [{ kind: 'data', server: server.subject, ...instant, fault }];
+  if (rule.ends === 'session') return [{ kind: 'session', server: server.subject, ...instant, fault }];
+  if (rule.weight === 'symptom' || rule.weight === 'harmless' || !takesServerOut(fault)) return [];
+
+  // A refusal at startup is kept only because the same problem came back soon afterward.
+  if (rule.canPass === true && recoveryMs(fault) - firstMs < ABSENCE_MS_MIN) return [];
+
+  const peer = peerOf(match);
+  const isDown = keepsServerDown(fault);
+  const isStuck = rule.weight !== 'fatal' && logsInfo(server) && (peer !== null || server.periods.at(-1)?.state !== 'following');
+  const span = extent(firstMs, recoveryMs(fault), isDown ? endMs : isStuck ? lastMs : null);
+  const own: Sign = { kind: 'server', server: peer ?? server.subject, ...span, fault };
+  const wasLeader = isDown && periodAt(server, firstMs)?.state === 'leading';
+  return wasLeader ? [own, { kind: 'leader', server: null, ...instant }] : [own];
+}
+
+/** The other server, if the entry says that it can't be reached. */
+function peerOf({ rule, groups }: RuleMatch): string | null {
+  return rule.canPass === true && groups['sid'] !== undefined ? `s${groups['sid']}` : null;
+}
+
+/** A leader doesn't name the follower that it loses, so that outage lasts until any follower connects to it. */
+function partingOutage({ server, match, firstMs }: Fault, rejoins: TimesByServer, arrivals: TimesByServer): Outage {
+  if (match.rule.id.startsWith('leader-')) return ownOutage(server, firstMs, rejoins);
+
+  const term = periodAt(server, firstMs);
+  const keepsLeading = term?.state === 'leading' && term.toMs >= server.lastMs && term.toMs - firstMs >= ABSENCE_MS_MIN;
+  const arrivalMs = nextTime(arrivals.get(server), firstMs);
+  const returnMs = arrivalMs <= (term?.toMs ?? firstMs) ? arrivalMs : Infinity;
+  return { kind: 'server', server: null, ...extent(firstMs, returnMs, keepsLeading && logsInfo(server) ? server.lastMs : null) };
+}
