@@ -104,6 +104,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.evaluate(() => JSON.stringify(Object.values(localStorage)))).toContain('# my note');
     expect(readFileSync(named, 'utf8')).toBe(scenario('Second'));
 
+    bench.expectError(/Failed to load resource.*zablab-followed-file/);
     await stop();
     await notices(page).getByText('No longer following mine.yaml').waitFor();
   });

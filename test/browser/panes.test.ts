@@ -28,7 +28,7 @@ const WIDE = { viewport: { width: 1440, height: 900 } };
 const znode = (page: Page, name: RegExp): Locator => page.getByRole('treeitem', { name });
 
 suite('browser', findChromium(), (chromium) => {
-  const { open, openAt } = workbench(chromium);
+  const { expectError, open, openAt } = workbench(chromium);
 
   async function openPartitioned(): Promise<Page> {
     const page = await openAt(5, 'basics/first-steps', WIDE);
@@ -121,6 +121,7 @@ suite('browser', findChromium(), (chromium) => {
     // The list of events observes its size, so it throws while there's no ResizeObserver to be had.
     await showEvents(page);
     await openPanel(page, 'Inspect');
+    expectError(/Symbol is not a constructor/);
     await page.evaluate(() => {
       const real = ResizeObserver;
       Object.assign(window, { ResizeObserver: Symbol, restore: () => Object.assign(window, { ResizeObserver: real }) });
