@@ -135,6 +135,15 @@ suite('browser', findChromium(), (chromium) => {
     expect(await region(page, 'Result').count()).toBe(0);
   });
 
+  test('a kill whose election has more rows keeps them all in view too', async () => {
+    const page = await openAt(760, 'basics/live-ensemble', LAPTOP);
+    await button(page, 'Kill the leader').click();
+    await server(page, 's3', 'Down').waitFor();
+    await runCommand(page, '7s');
+    await latestResult(page).waitFor();
+    await expect.poll(() => textsInView(page, '.sequence-row')).toHaveLength(19);
+  });
+
   test('an isolation folds Discovery before the votes, and shows its card too if there is room', async () => {
     const page = await openAt(900, 'basics/live-ensemble', LAPTOP);
     await button(page, 'Isolate the leader').click();

@@ -16,6 +16,9 @@ interface Props {
   readonly onToggle: (key: string) => void;
 }
 
+/** In how many steps a finished chart's rows can move closer together. The stylesheet has their sizes. */
+const SQUEEZES = 3;
+
 const canFold = ({ fold }: ChartRow): boolean => fold === 'folded' || fold === 'unfolded';
 
 export function SequenceRows({ chart: { kind, rows, lines, event }, layout, surroundings, onGo, onToggle }: Props): ReactElement {
@@ -30,10 +33,12 @@ export function SequenceRows({ chart: { kind, rows, lines, event }, layout, surr
   // A click on a folded phase goes there, which unfolds it.
   const finished = listFinishedPhases(rows, kind);
   const { width, height } = useSize(list);
-  const content = [event, rows.length, finished.length, layout.width, width, height, innerHeight, surroundings].join();
-  // At the first level, nothing folds yet, but what's around the chart gives up what it can spare.
-  const level = useFittingLevel(list, content, finished.length + 1);
-  const folded = finished.slice(0, Math.max(0, level - 1));
+  const squeezes = rows.every(({ tense }) => tense === 'past') ? SQUEEZES : 0;
+  const content = [event, rows.length, finished.length, squeezes, layout.width, width, height, innerHeight, surroundings].join();
+  // First, what's around the chart gives up what it can spare. Then the rows move closer. If that's not enough, phases fold instead.
+  const level = useFittingLevel(list, content, 1 + squeezes + finished.length);
+  const folded = finished.slice(0, Math.max(0, level - 1 - squeezes));
+  const squeeze = level > 1 && folded.length === 0 ? level - 1 : undefined;
 
   // Another exchange needs scrolling too, even if its current row has the same index.
   useEffect(() => reveal(list.current, Math.max(0, current)), [current, event, level]); // oxlint-disable-line react/exhaustive-effect-dependencies
@@ -62,6 +67,7 @@ export function SequenceRows({ chart: { kind, rows, lines, event }, layout, surr
       aria-label={SEQUENCE_TEXT.rows}
       aria-activedescendant={rows.length === 0 ? undefined : `${id}-${active}`}
       data-tight={level > 0 || undefined}
+      data-squeeze={squeeze}
       onKeyDown={onKeyDown}
       onBlur={() => setChosen(null)}
     >
