@@ -87,10 +87,16 @@ export const DELAY_TEXT = {
   one: (us: number, end: 'from' | 'to', node: string): string => `${timeSpanText(us)} ${end} ${node}`,
 } as const;
 
+interface Route {
+  readonly sender: string;
+  readonly receivers: Names;
+}
+
+/** These follow the time for which a message was blocked. The fault may have begun long before it was sent. */
 export const BLOCKAGE_TEXT = {
-  cut: (receivers: Names, sender: string): string => `${sender} is cut off from ${list(receivers)}`,
-  paused: (receivers: Names): string => `${list(receivers)} ${receivers.length === 1 ? 'is' : 'are'} paused`,
-  held: (receivers: Names): string => FATE_TEXT.held(receivers),
+  cut: ({ sender }: Route): string => `${sender}’s message waits at the cut`,
+  paused: ({ receivers }: Route): string => `waiting for ${list(receivers)} to resume`,
+  held: ({ receivers }: Route): string => FATE_TEXT.held(receivers),
 } as const;
 
 export const MISHAP_REASONS = {

@@ -87,16 +87,17 @@ test.for([
 });
 
 test.for([
-  ['{ partition: [[s1, s2, bob], [s3, alice]] }', '{ heal: all }'],
-  ['{ pause: s1 }', '{ resume: s1 }'],
-  ['{ hold: { type: PROPOSAL, to: s1 } }', '{ release: { type: PROPOSAL } }'],
-])('after %s, each wait stands on its own side of the repair', ([fault, repair]) => {
+  ['{ partition: [[s1, s2, bob], [s3, alice]] }', '{ heal: all }', 's3’s message waits at the cut'],
+  ['{ pause: s1 }', '{ resume: s1 }', 'waiting for s1 to resume'],
+  ['{ hold: { type: PROPOSAL, to: s1 } }', '{ release: { type: PROPOSAL } }', 'held on its way to s1'],
+])('after %s, each wait stands on its own side of the repair', ([fault, repair, words]) => {
   const session = script(`${fault}, { alice: set /a 1, async: true }, { wait: 1s }, ${repair}`);
   const { events } = replayRun(session);
   const repaired = logOf(session).faultSnapshots.at(-1)!;
   const waits = lastWrite(session).rows.filter(({ kind }) => kind === 'wait');
 
   const [blocked, ...later] = waits;
+  expect(blocked!.detail).toBe(words);
   expect(blocked!.event).toBeLessThanOrEqual(repaired.event);
   expect(blocked!.durationUs / 1e6).toBeCloseTo(1, 1);
   for (const { event, durationUs } of later) expect(events[event - 1]!.at - durationUs).toBeGreaterThanOrEqual(repaired.at);

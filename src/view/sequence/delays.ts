@@ -96,7 +96,7 @@ function blockageRows(rows: readonly Row[], source: ChartSource): Row[] {
   return groupByKey(blocked, ({ kind, end }) => `${kind} ${end.event}`).map((group) => {
     const [{ kind, since, end, message }] = group;
     const receivers = distinct(group.flatMap(({ message: { from, to } }) => (from === message.from ? to : []))).sort((a, b) => a - b);
-    const reason = BLOCKAGE_TEXT[kind](receivers.map(source.names.node), source.names.node(message.from));
+    const reason = BLOCKAGE_TEXT[kind]({ sender: source.names.node(message.from), receivers: receivers.map(source.names.node) });
     return waitRow(since, end, reason, kind === 'cut' ? [message.from] : receivers);
   });
 }
