@@ -95,6 +95,17 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, /^Start: Down/).waitFor();
   });
 
+  test('a double click on Kill the leader counts once', async () => {
+    const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
+    await button(page, 'Kill the leader').dblclick();
+    await server(page, 's3', 'Down').waitFor();
+    // Commands run in order, so the second click would have had its effect before this.
+    await runCommand(page, 'kill: s1');
+    await server(page, 's1', 'Down').waitFor();
+    expect(await page.getByText(/can.t run/).count()).toBe(0);
+    expect(await server(page, 's3', 'Down').count()).toBe(1);
+  });
+
   test('Skip to the result shows it, and the run plays on', async () => {
     const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
     await page.getByRole('button', { name: 'Play', exact: true }).click();

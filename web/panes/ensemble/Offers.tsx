@@ -1,6 +1,6 @@
 /**
  * Buttons that inject a fault. Each action rearranges their bar, so one may slide under a pointer that hasn't moved. It then ignores that
- * pointer, or the second half of a double click would inject a fault that nobody chose.
+ * pointer, or the second half of a double click would inject a fault that nobody chose. A double click on an offer counts once.
  */
 import { createContext, use, useState, type ComponentProps, type MouseEvent, type PointerEvent, type ReactElement } from 'react';
 import type { IconName } from '../../browser/icons.tsx';
@@ -13,6 +13,7 @@ interface Click {
   readonly atMs: number;
   /** The text of the button that got it. */
   readonly label: string | undefined;
+  readonly isOnOffer: boolean;
 }
 
 /** How far a mouse and a finger may stray, in pixels, and still be in the same place. */
@@ -35,8 +36,11 @@ export function OfferBar(props: ComponentProps<'fieldset'>): ReactElement {
     // The keyboard and screen readers choose a button, and not a place.
     if (event.detail === 0) return;
 
-    if (isOnHeldOffer(event)) event.stopPropagation();
-    else setClick({ x: event.clientX, y: event.clientY, atMs: event.timeStamp, label: buttonOf(event)?.textContent });
+    if (isOnHeldOffer(event) || (event.detail > 1 && click?.isOnOffer === true)) return event.stopPropagation();
+
+    const button = buttonOf(event);
+    const isOnOffer = button?.hasAttribute('data-offer') === true;
+    setClick({ x: event.clientX, y: event.clientY, atMs: event.timeStamp, label: button?.textContent, isOnOffer });
   };
 
   return (
@@ -62,7 +66,12 @@ export function Offer({ label, icon, actions }: OfferProps): ReactElement {
   const click = use(LastClick);
   const isHeld = click !== null && click.label !== label;
   return (
-    <Button {...(icon !== undefined && { icon })} data-held={isHeld || undefined} onPress={() => void performEnsembleActions(actions)}>
+    <Button
+      {...(icon !== undefined && { icon })}
+      data-offer
+      data-held={isHeld || undefined}
+      onPress={() => void performEnsembleActions(actions)}
+    >
       {label}
     </Button>
   );
