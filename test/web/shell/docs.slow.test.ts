@@ -60,10 +60,11 @@ test.for([
   expect(currentAddress(old)).toBe(now);
 });
 
-test('every release in the changelog has a date, and opens with one to three highlights', () => {
+test("every release in the changelog has a date unless it's the next one, and opens with one to three highlights", () => {
   const releases = readFileSync('CHANGELOG.md', 'utf8').split(/^## /m).slice(1);
-  const opening = /^\d+\.\d+\.\d+ \(\d{4}-\d\d-\d\d\)\n\n(\* \*\*.+\n){1,3}(\n|$)/;
+  const opening = /^\d+\.\d+\.\d+ \((\d{4}-\d\d-\d\d|unreleased)\)\n\n(\* \*\*.+\n){1,3}(\n|$)/;
   expect(releases.filter((text) => !opening.test(text)).map((text) => text.split('\n')[0])).toEqual([]);
+  expect(releases.slice(1).join('')).not.toContain('(unreleased)');
 });
 
 test('after its highlights, a release has its upgrade steps, and then only corrected results, one per line', () => {
