@@ -1,7 +1,7 @@
 // Collects the errors of a browser's pages and their workers. React logs what an error boundary catches, and the workers log what they catch.
 
 import type { BrowserContext } from 'playwright-core';
-import { expect } from 'vitest';
+import { vi } from 'vitest';
 
 /** An expected error may be on its way when the test ends. */
 const EXPECTED_WAIT = { timeout: 10_000 };
@@ -20,11 +20,18 @@ export function watchErrors(context: BrowserContext, { seen }: PageErrors): void
 
 /** Throws unless the errors so far are exactly the expected ones. */
 export async function checkErrors({ seen, expected }: PageErrors): Promise<void> {
-  const listMissing = (): RegExp[] => expected.filter((pattern) => !seen.some((text) => pattern.test(text)));
-  await expect.poll(listMissing, { ...EXPECTED_WAIT, message: 'errors that never came' }).toEqual([]);
+  const findProblems = (): string[] => [
+    ...seen.filter((text) => !expected.some((pattern) => pattern.test(text))).map((text) => `Unexpected: ${text}`),
+    ...expected.filter((pattern) => !seen.some((text) => pattern.test(text))).map((pattern) => `Expected, but it never came: ${pattern}`),
+  ];
+  const check = (): void => {
+    const problems = findProblems();
+    if (problems.length > 0)
+      throw new Error(`The page's errors aren't those that the test names with expectError.\n${problems.join('\n')}`);
+  };
 
-  const unexpected = seen.filter((text) => !expected.some((pattern) => pattern.test(text)));
-  if (unexpected.length > 0) throw new Error(`The page had errors. If the test causes them, call expectError.\n${unexpected.join('\n')}`);
+  if (expected.length === 0) check();
+  else await vi.waitFor(check, EXPECTED_WAIT);
 }
 
 export function forgetErrors({ seen, expected }: PageErrors): void {

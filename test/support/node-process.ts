@@ -3,11 +3,13 @@
 import { spawn, spawnSync, type ChildProcessWithoutNullStreams, type SpawnOptions, type SpawnSyncOptions } from 'node:child_process';
 import { expect, onTestFinished } from 'vitest';
 import { EXIT_CODE } from '../../src/cli/io/exit-code.ts';
+import { hasCrashed } from './command-line.ts';
 
 /** Runs Node to its end. `words` are its options, the launcher, and the command's arguments. */
 export function runNode(words: readonly string[], options: SpawnSyncOptions = {}) {
   const ran = spawnSync(process.execPath, words, { ...options, encoding: 'utf8' });
-  if (ran.status === EXIT_CODE.bug) throw new Error(`node ${words.join(' ')} had an internal error:\n${ran.stdout}${ran.stderr}`);
+  const output = `${ran.stdout}${ran.stderr}`;
+  if (hasCrashed(ran.status, output)) throw new Error(`node ${words.join(' ')} had an internal error:\n${output}`);
   return ran;
 }
 

@@ -3,6 +3,7 @@ import { traceRowAt } from '../../../src/ensemble/trace.ts';
 import type { Run } from '../../../src/simulation/run-scenario.ts';
 import { advanceSimulation, checkpointsOf } from '../../../src/simulation/simulation.ts';
 import type { Ending } from '../../../src/view/live/outlook.ts';
+import { logInternalError } from '../internal-error.ts';
 import type { Preview } from '../preview.ts';
 import { activeBranch, eventCount, EVENTS_PER_REQUEST, forkBranchAt, type Branch, type Session } from '../session.ts';
 import { hasEndlessClient, isUntouched } from './played-out.ts';
@@ -46,8 +47,9 @@ function lookBeyondScript(known: Branch): Ending | null {
   const before = countHappenings();
   try {
     advanceSimulation(simulation, { events: EVENTS_PER_REQUEST });
-  } catch {
-    // The real branch reports the error when it reaches the same event.
+  } catch (error) {
+    // The page shows the error once the real branch reaches the same event.
+    logInternalError(error);
     return null;
   }
 
