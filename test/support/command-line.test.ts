@@ -1,10 +1,10 @@
 // An internal error fails a test of a command, even one that ignores the exit code.
 
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { zablab } from './command-line.ts';
-import { newFolder } from './folder.ts';
+import { InputError } from '../../src/scenario/input-error.ts';
+import { abortedGroupTitle } from '../../src/search/hunt/aborted-runs.ts';
+import { runCatchingCrash } from '../../src/search/hunt/chunk.ts';
+import { hasCrashed, zablab } from './command-line.ts';
 import { runNode, startNode } from './node-process.ts';
 
 const CRASH = ['-e', 'console.error("planted"); process.exit(3)'];
@@ -26,10 +26,15 @@ test('an internal error in another process is thrown too', () => {
   expect(() => runNode(CRASH)).toThrow(/internal error:\nplanted/);
 });
 
-test('a hunt that survives an internal error in its runs fails the test too', async () => {
-  const bug = join(newFolder(), 'planted.mjs');
-  writeFileSync(bug, "export default { id: 'planted', edits: [{ layer: 'zab', set: 'voteBeats', to: () => null.x }] };");
-  await expect(zablab(['hunt', '--bug', bug, '--runs', '1', '--jobs', '1'])).rejects.toThrow(/internal error[^]*Crash: TypeError/);
+test("a hunt's report of an exception in a run counts as a crash, unless the user's code threw it", () => {
+  const reportOf = (error: Error): string => {
+    const aborted = runCatchingCrash(1, (): never => {
+      throw error;
+    });
+    return abortedGroupTitle(aborted);
+  };
+  expect(hasCrashed(1, reportOf(new TypeError('planted')))).toBe(true);
+  expect(hasCrashed(1, reportOf(new InputError({ file: 'mine.mjs', line: 1, column: 1 }, 'voteBeats threw: TypeError: x')))).toBe(false);
 });
 
 test('a process that crashes in the background fails its test', { fails: true }, async () => {
