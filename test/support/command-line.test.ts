@@ -31,7 +31,7 @@ test("a hunt's report of an exception in a run counts as a crash, unless the use
     const aborted = runCatchingCrash(1, (): never => {
       throw error;
     });
-    return abortedGroupTitle(aborted);
+    return abortedGroupTitle({ ...aborted, seeds: [1] });
   };
   expect(hasCrashed(1, reportOf(new TypeError('planted')))).toBe(true);
   expect(hasCrashed(1, reportOf(new InputError({ file: 'mine.mjs', line: 1, column: 1 }, 'voteBeats threw: TypeError: x')))).toBe(false);
