@@ -3,6 +3,8 @@ import { customMutationName } from '../mutations/custom-mutations.ts';
 import { collectFiles } from '../programs/files.ts';
 import { removeEntry, setEntry } from '../scenario/edit-entry.ts';
 import { listEmbedded, readProgramFiles, withProgram, type ProgramReader } from '../scenario/programs/embed.ts';
+import { readPlainOrNull, valueAt } from '../scenario/yaml-text.ts';
+import { parseNameList } from '../search/shrink/document.ts';
 import { codeKeyOf } from './embed-code.ts';
 import { isCodeLab } from './lab.ts';
 import { findLab } from './labs.ts';
@@ -39,6 +41,11 @@ export function withStudentProgram(text: string, { name, source, readOther }: St
     if (main === undefined || !files.some(([file]) => file === name)) return changed;
     return withProgram(changed, path, collectFiles(main[0], main[0] === name ? source : main[1], read));
   }, text);
+}
+
+/** Returns the scenario's `mutations` without the hashes of users' code, which change with every edit. */
+export function listBugs(text: string): string[] {
+  return parseNameList(valueAt(readPlainOrNull(text), ['mutations'])).map((name) => name.replace(/@.*/, ''));
 }
 
 function withStudentRules(text: string, { name, source }: StudentSource): string {

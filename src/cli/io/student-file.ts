@@ -7,7 +7,6 @@ import { hasCode } from '../../scenario/carried-code.ts';
 import { STUDENT_FILE } from '../../scenario/document.ts';
 import { hasPrograms } from '../../scenario/programs/embed.ts';
 import { readPlainOrNull, valueAt } from '../../scenario/yaml-text.ts';
-import { parseNameList } from '../../search/shrink/document.ts';
 import type { RunFlags } from './run-options.ts';
 import type { ScenarioInput } from './scenario-input.ts';
 import type { Terminal } from './terminal.ts';
@@ -32,7 +31,7 @@ export async function applyStudentFile(input: ScenarioInput): Promise<ScenarioIn
   const student = readStudentFile(input.text, input.file);
   if (student === null) return input;
 
-  const { withStudentSource } = await import('../../lab/student-file.ts');
+  const { listBugs, withStudentSource } = await import('../../lab/student-file.ts');
   const text = withStudentSource(input.text, student);
   const kept = listBugs(text);
   const droppedBugs = listBugs(input.text).filter((bug) => !kept.includes(bug));
@@ -57,11 +56,6 @@ function describeCode({ text, studentFile, droppedBugs = [] }: ScenarioInput): s
   if (missing === null) return null;
   const code = hasCode(text) || hasPrograms(text) ? 'the code that is saved in the scenario' : "ZooKeeper's own code";
   return `Running ${code}, because the file that it names (${missing}) isn't there.`;
-}
-
-/** Returns the scenario's `mutations` without the hashes of users' code, which change with every edit. */
-function listBugs(text: string): string[] {
-  return parseNameList(valueAt(readPlainOrNull(text), ['mutations'])).map((name) => name.replace(/@.*/, ''));
 }
 
 /** An invalid value is left for the scenario's parser to report. */
