@@ -112,7 +112,7 @@ test('after a late heal, the caption and the card name the wait for TCP, and Aut
   const session = isolateAndHeal(39);
   const { endsAt } = stateOf(session).live.backoff!;
   const { seconds, texts, captions } = watch(session, ({ live }) => live.backoff === null);
-  expect(texts).toEqual(['You healed the network.', expect.stringMatching(/^s3 is waiting for TCP.* It resends within 1\d\.\d s\.$/)]);
+  expect(texts).toEqual(['You healed the network.', expect.stringMatching(/^s3 is waiting for TCP.* It resends within 1\d s\.$/)]);
   expect(captions[1]!.ms).toBeGreaterThan(CAPTION_MIN_MS);
   expect(endsAt).toBeGreaterThan(62e6);
   expect(seconds).toBeLessThan(5);

@@ -12,6 +12,7 @@ import type { Narration } from '../../src/view/timeline/event-list.ts';
 import type { RunInfo } from '../protocol/protocol.ts';
 import { applicationStateText, staleText } from './application.ts';
 import type { Departure } from '../../src/view/live/loops.ts';
+import { resendWaitText } from './link-labels.ts';
 import { listText } from './lists.ts';
 
 export interface Caption {
@@ -83,7 +84,7 @@ export function statusCaptions({
 
 /** A timeout that may run out first is the other half of the race. */
 function backoffText({ names, endsAt }: Backoff, condition: Condition, time: number): string {
-  const left = tenthsText(Math.max(0, endsAt - time));
+  const left = resendWaitText(Math.max(0, endsAt - time));
   if (condition.kind === 'countdown' && condition.timer === 'follower')
     return `TCP backed off during the cut, and resends within ${left}. ${conditionText(condition, time)}`;
 

@@ -33,9 +33,12 @@ export function lossText({ kind, times, resentAt }: RecentDrop, time: number): s
   return resentAt <= time ? 'lost, then resent' : `lost${timesText(Math.max(1, times.filter((at) => at <= time).length))}`;
 }
 
+/** Rounded up, because a link's sign changes only once a second, and the caption beside it has to agree. */
+export const resendWaitText = (waitUs: number): string => `${Math.ceil(waitUs / 1_000_000)} s`;
+
 /** The countdown on a link that waits for TCP, longest first. */
 export function retransmissionTexts(waitUs: number): [string, ...string[]] {
-  const seconds = `${Math.ceil(waitUs / 1_000_000)} s`;
+  const seconds = resendWaitText(waitUs);
   return [`TCP resends in ${seconds}`, `resends in ${seconds}`];
 }
 
