@@ -42,10 +42,17 @@ export function formatIncidentLine({ time, impact, cause, repeats }: IncidentLin
   return `${time}: ${impact}. ${cause}${repeats === '' ? '' : ` (${repeats})`}.`;
 }
 
-/** Says which incident the verdict is about; null if there are no others. */
+/** Says when the verdict's incident began and how long it lasted; null if it's the only one and the logs give no length. */
 export function describeWorstIncident(report: IncidentReport): string | null {
-  const [worst] = listIncidents(report);
-  return worst === undefined ? null : `This is the worst of ${report.incidents.length} incidents. At ${worst.time}, ${worst.impact}.`;
+  const [worst, ...others] = report.incidents;
+  if (worst === undefined) return null;
+
+  const [{ kind, end, fromMs, toMs }] = worst.outages;
+  const impact = `At ${formatLogSecond(fromMs, report)}, ${impactText(worst, report)}.`;
+  if (others.length > 0) return `This is the worst of ${report.incidents.length} incidents. ${impact}`;
+
+  // For a server that stays out, the length would only say how much longer the logs go on.
+  return toMs > fromMs && (kind === 'leader' || end === 'recovered') ? impact : null;
 }
 
 function impactText({ outages }: LogIncident, { servers }: IncidentReport): string {
@@ -63,10 +70,10 @@ function outageText(outage: Outage, isClient: boolean): string {
   return `${server ?? 'a follower'} was ${isClient ? 'disconnected' : 'outside the quorum'} ${lengthText(outage)}`;
 }
 
-function lengthText({ fromMs, toMs, end }: Outage): string {
-  if (end === 'unknown') return 'for an unknown time';
-  if (end === 'recovered') return `for ${roughDurationText(toMs - fromMs)}`;
-  return toMs === fromMs
-    ? 'with no recovery in these logs'
-    : `for at least ${roughDurationText(toMs - fromMs)}, with no recovery in these logs`;
+function lengthText({ fromMs, toMs, end, began }: Outage): string {
+  const length = roughDurationText(toMs - fromMs);
+  if (end === 'unknown') return toMs === fromMs ? 'for an unknown time' : `for at least ${length}`;
+  if (end === 'open') return toMs === fromMs ? 'with no recovery in these logs' : `for at least ${length}, with no recovery in these logs`;
+  if (began === 'earlier') return `for one timeout plus ${length}`;
+  return began === 'later' ? `for up to ${length}` : `for ${length}`;
 }

@@ -26,13 +26,14 @@ export type LoggedState = ServerState | 'started' | 'stopped';
  * What a message shows about the server that logged it:
  * - `established`: it leads the epoch of {zxid}, supported by {sids}.
  * - `resigns`: it steps down.
+ * - `leaves`: it gives up its role for an election. Unlike LOOKING, this is a warning.
  * - `syncs`: it has caught up with its leader.
  * - `follower`: {sid} follows it.
  * - `hears`, `loses`: it has contact with {sid} or {from}, or has lost contact. Without an ID, that's the leader.
  * - `opens`: {session} begins. Every server logs this, and the session ID says where it was opened.
  * - `serves`, `drops`: the client of {session} is connected to it, or no longer is.
  */
-export type LoggedFactKind = 'established' | 'resigns' | 'syncs' | 'follower' | 'hears' | 'loses' | 'opens' | 'serves' | 'drops';
+export type LoggedFactKind = 'established' | 'resigns' | 'leaves' | 'syncs' | 'follower' | 'hears' | 'loses' | 'opens' | 'serves' | 'drops';
 
 const vote = {
   text: 'receives a vote for s{leader} from s{from} ({state}, epoch {epoch}, zxid {zxid}, round {round})',
@@ -63,6 +64,7 @@ const election: readonly LogPattern[] = [
   { message: 'LEADING', text: 'wins the election (LEADING)', state: 'leading' },
   { message: 'FOLLOWING', text: 'becomes a follower (FOLLOWING)', state: 'following' },
   { message: 'OBSERVING', text: 'becomes an observer (OBSERVING)', state: 'following' },
+  { message: 'PeerState set to LOOKING', text: '', shows: 'leaves' },
   { message: 'Peer state changed: following - broadcast', text: '', shows: 'syncs' },
   { message: 'Peer state changed: {state}', text: '' },
   { message: 'Cannot open channel to {sid} at election address {address}', text: "can't reach s{sid}'s election port", shows: 'loses' },

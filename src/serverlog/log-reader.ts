@@ -123,6 +123,8 @@ function takeEntry(
   if (source.sid !== null) source.introduction ??= quote;
   const periods = source.periods.length + source.absences.length;
   recordState(source, quote, known, entry.context);
+  // Without INFO lines, nothing else keeps this election's events apart from those of the previous one.
+  if (!source.hasInfo && known?.pattern.shows === 'leaves') source.latest.clear();
   source.last = quote;
   recordSettings(source, entry.message, known);
   const [exception] = entry.exceptions;

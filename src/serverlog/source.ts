@@ -38,7 +38,7 @@ export interface StatePeriod extends TimeSpan {
   readonly state: ServerState;
 }
 
-/** Time between two consecutive entries of a leader. */
+/** Time between two consecutive entries of a server that may be the leader. */
 export interface LogSilence {
   readonly before: LogQuote;
   readonly after: LogQuote;

@@ -31,7 +31,8 @@ export function syncLimitMs(settings: ReadonlyMap<string, number>): number | nul
 export function recordState(source: LogSource, quote: LogQuote, known: PatternMatch | null, context: string): void {
   const { atMs, message } = quote;
   const state = known?.pattern.state ?? null;
-  if (source.state === 'leading' && state !== 'started') recordSilence(source, quote);
+  // A log that begins in the middle of a state may turn out to be a leader's.
+  if ((source.state ?? 'leading') === 'leading' && state !== 'started') recordSilence(source, quote);
   if (source.period !== null && state !== 'started') source.period.toMs = Math.max(atMs, source.period.toMs);
   if (message.startsWith('Getting a ')) source.isSyncing = true;
   else if (state !== null || /UPTODATE|- broadcast|^Got zxid|^Established session|^Committing global/.test(message))

@@ -5,7 +5,7 @@ import { gunzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { roughDurationText } from '../../src/serverlog/diagnosis/finding.ts';
-import { formatIncidentLine, listIncidents } from '../../src/serverlog/incident-lines.ts';
+import { describeWorstIncident, formatIncidentLine, listIncidents } from '../../src/serverlog/incident-lines.ts';
 import { formatReportAsMarkdown } from '../../src/serverlog/markdown.ts';
 import { formatDate } from '../../src/serverlog/read/timestamp.ts';
 import { BURSTS_MAX } from '../../src/serverlog/rule-matches.ts';
@@ -157,6 +157,18 @@ test.for<[string, string, string[]]>([
   ['a follower restarts at once', 'session-timed-out', [follows(0, 1) + restarts(5, 1), leads(0, 3) + expires(100)]],
   ['a second copy of the leader gets nowhere', 'session-timed-out', [leads(0, 3) + expires(20) + starts(25, 3)]],
   ["both followers' ports refuse connections", 'majority-stopped', [leads(0, 3) + fsync(99, 3, 12_000) + stepsDown + bothRefuse]],
+  ['both followers time out', 'majority-silent', [leads(0, 3) + followerTimesOut(99) + followerTimesOut(99) + stepsDown]],
+  [
+    'both followers time out while one stalls',
+    'fsync-stall',
+    [leads(0, 3) + followerTimesOut(99) + followerTimesOut(99) + stepsDown, follows(0, 1) + fsync(103, 1, 13_000)],
+  ],
+  ["a follower's log begins with its restart", 'server-stopped', [leads(0, 3) + losesFollower + expires(100), restarts(80, 1)]],
+  [
+    'a server starts late',
+    'session-timed-out',
+    [leads(0, 3) + refusedBy(1, 3, 1) + info(21, 3, 'Follower sid: 1 : info : x') + expires(100), restarts(20, 1)],
+  ],
   ['a firewall may be what refuses them', 'peer-refuses', [leads(0, 3) + followerTimesOut(100) + stepsDown + bothRefuse]],
   ['a follower that refuses connections is running', 'peer-refuses', [leads(0, 3) + stepsDown + bothRefuse, follows(0, 1) + opens(110, 1)]],
   ['a stall is shorter than the timeout', 'leader-closed', [follows(0, 1) + fsync(99, 1, 8000) + losesLeader(100, 1)]],
@@ -275,15 +287,19 @@ Caused by: java.net.BindException: Address already in use`;
 });
 
 describe('a recording of six incidents', () => {
-  /** In each stretch between two quiet moments, what was done to the servers, and how bad it was (1 is the worst). */
+  /** In each stretch between two quiet moments, the second of its first fault, the causes, and how bad it was (1 is the worst). */
   const STRETCHES = [
-    { from: '10:04:00', causes: ['leader-stopped'], rank: 5 },
-    { from: '10:05:00', causes: ['majority-stopped'], rank: 1 },
-    { from: '10:07:00', causes: ['session-timed-out'], rank: 6 },
-    { from: '10:08:00', causes: ['leader-frozen'], rank: 3 },
-    { from: '10:09:30', causes: ['leader-stopped', 'server-stopped'], rank: 2 },
-    { from: '10:11:40', causes: ['server-stopped'], rank: 4 },
-  ].map((stretch) => ({ ...stretch, fromMs: Date.parse(`2027-01-03T${stretch.from}Z`) }));
+    { from: '10:04:00', fault: '10:04:18', causes: ['leader-stopped'], rank: 5 },
+    { from: '10:05:00', fault: '10:05:30', causes: ['majority-stopped'], rank: 1 },
+    { from: '10:07:00', fault: '10:07:23', causes: ['session-timed-out'], rank: 6 },
+    { from: '10:08:00', fault: '10:08:36', causes: ['leader-frozen'], rank: 3 },
+    { from: '10:09:30', fault: '10:10:02', causes: ['leader-stopped', 'server-stopped'], rank: 2 },
+    { from: '10:11:40', fault: '10:12:16', causes: ['server-stopped'], rank: 4 },
+  ].map((stretch) => ({
+    ...stretch,
+    fromMs: Date.parse(`2027-01-03T${stretch.from}Z`),
+    faultMs: Date.parse(`2027-01-03T${stretch.fault}Z`),
+  }));
   const entries = sixIncidents()
     .split(/^(?=\S+ +\| 2027)/m)
     .map((text) => ({ text, atMs: Date.parse(`${text.slice(7, 26).replace(' ', 'T')}Z`) }));
@@ -305,14 +321,21 @@ describe('a recording of six incidents', () => {
   test('keeps each cause, with its own evidence, and puts the worst first, wherever it is cut at quiet moments', () => {
     const index = fc.integer({ min: 0, max: 5 });
     const shiftMs = fc.integer({ min: -8000, max: 5000 });
+    // A client opens a session every ten seconds, which shows each server's role. A cut just before the fault leaves no such entry.
+    const leadMs = fc.integer({ min: 0, max: 20_000 });
+    const whole = reportOn([sixIncidents()]).incidents.map(({ outages: [worst] }) => worst);
     const check = (a: number, b: number, earlyMs: number, lateMs: number): void => {
       const [first, last] = [Math.min(a, b), Math.max(a, b)];
       const endOf = (i: number): number => STRETCHES[i + 1]?.fromMs ?? Infinity;
-      const { incidents } = reportOn(cut(STRETCHES[first]!.fromMs + earlyMs, endOf(last) + lateMs));
+      const { incidents } = reportOn(cut(STRETCHES[first]!.faultMs - earlyMs, endOf(last) + lateMs));
       const found = incidents.map(({ outages, cause }) => {
         const i = STRETCHES.findLastIndex(({ fromMs }) => fromMs <= outages[0].fromMs);
         const times = cause!.evidence.flatMap(({ quotes }) => quotes.map(({ atMs }) => atMs));
         expect(times.filter((atMs) => atMs < STRETCHES[i]!.fromMs || atMs > endOf(i))).toEqual([]);
+        const { kind, fromMs, toMs } = outages[0];
+        expect(
+          whole.filter((each) => each.kind === kind && Math.abs(each.fromMs - fromMs) + Math.abs(each.toMs - toMs) < 200),
+        ).toHaveLength(1);
         return { stretch: STRETCHES[i]!, id: cause!.id };
       });
 
@@ -322,10 +345,38 @@ describe('a recording of six incidents', () => {
       );
       expect(found[0]?.stretch.rank).toBe(Math.min(...included.map(({ rank }) => rank)));
     };
-    fc.assert(fc.property(index, index, shiftMs, shiftMs, check), {
+    fc.assert(fc.property(index, index, leadMs, shiftMs, check), {
       numRuns: STRETCHES.length + repeats(200, 3),
       examples: STRETCHES.map((_, i): [number, number, number, number] => [i, i, 0, 0]),
     });
+  });
+
+  const linesWhere = (isKept: (entry: (typeof entries)[number]) => boolean): string[] =>
+    linesOf([entries.flatMap((entry) => (isKept(entry) ? entry.text : [])).join('')]);
+
+  test('gives only a bound for a freeze if the timeout is cut away', () => {
+    expect(describeWorstIncident(reportOn(cut(STRETCHES[3]!.faultMs, STRETCHES[4]!.fromMs)))).toBe(
+      'At 10:08:36, the ensemble had no leader for up to 5.5 s.',
+    );
+  });
+
+  test('keeps its order with only warnings', () => {
+    expect(linesWhere(({ text }) => /^.* - (?:WARN|ERROR) /.test(text))).toEqual([
+      '10:05:31: the ensemble had no leader for at least 25.5 s. s1 and s3 were down, so s2 lost its quorum.',
+      '10:10:23: the ensemble had no leader for at least 25.5 s. s1 and s2 were down, so s3 lost its quorum.',
+      '10:08:41: the ensemble had no leader for an unknown time. s2 loses its leader, which stopped responding.',
+      '10:04:18: the ensemble had no leader for an unknown time. s1 loses its leader, which closed the connection.',
+    ]);
+  });
+
+  test.for([
+    ['zk1', 's1 stopped or was killed'],
+    ['zk2', 's1 and s3 were down'],
+    ['zk3', 's1 and s2 were down'],
+  ] as const)("puts a lasting problem first in %s's log alone, and claims nothing about the ensemble", ([name, worst]) => {
+    const lines = linesWhere(({ text }) => text.startsWith(name));
+    expect(lines[0]).toContain(worst);
+    expect(lines.join()).not.toContain('the ensemble');
   });
 });
 
@@ -372,6 +423,13 @@ describe('several incidents', () => {
   test('one is explained by a stall that is logged after the next has begun', () => {
     const { incidents } = reportOn([leads(0, 3) + outage(100, 20) + outage(140, 5), follows(0, 1) + fsync(150, 1, 60_000)]);
     expect(incidents[0]?.cause?.id).toBe('fsync-stall');
+  });
+
+  test('without INFO lines, leave out a retry that stops, and rank a failover below a server that stays down', () => {
+    const retry = warn(0, 1, 'Unexpected exception, tries=0, connecting to /192.0.2.3:2888\njava.net.ConnectException: Connection refused');
+    const elects = (sid: number): string => warn(100, sid, 'PeerState set to LOOKING');
+    const { incidents } = reportOn([retry + elects(1) + heapFull(200, 1), elects(2) + warn(300, 2, 'Got zxid 0x200000001 expected 0x1')]);
+    expect(incidents.map(({ outages: [{ kind, end }] }) => `${kind} ${end}`)).toEqual(['server open', 'leader unknown']);
   });
 
   test('have no length without INFO lines', () => {

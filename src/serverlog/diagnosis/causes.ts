@@ -1,7 +1,7 @@
 /** Finds the faults that could have caused an incident, by how far their harm reaches and when they happened. */
 import { syncLimitMs } from '../states.ts';
 import { periodAt, type LoggedServer } from '../timeline.ts';
-import { isOver, recoveryMs, TRANSIENT_MS_MAX, type Fault } from './episodes.ts';
+import { DEFAULT_TIMEOUT_MS, isOver, recoveryMs, TRANSIENT_MS_MAX, type Fault } from './episodes.ts';
 import type { Finding } from './finding.ts';
 import type { DiagnosedLoss } from './leader-loss.ts';
 
@@ -31,8 +31,6 @@ interface Detection {
   readonly timeoutMs: number;
 }
 
-/** For a log that names no timeout. It's tickTime × syncLimit in the sample configuration. */
-const DEFAULT_TIMEOUT_MS = 10_000;
 const DEFAULT_TICK_MS = 2000;
 /** A server leaves its role within this time of an error that it can't work with. */
 const REACTION_MS = 1000;
@@ -47,22 +45,23 @@ export function findCauses({ losses, majority, absences, faults: own, untilMs }:
   const stepDowns = own.filter(({ match }) => match.rule.ends === 'quorum');
   if (losses.length > 0 || stepDowns.length > 0) {
     // A delay can only make something time out, and nothing had to if a majority was down.
-    const suspects = [...(majority === null ? stalls : []), ...failures].filter(({ server }) => server.role !== 'client');
+    const suspects = [...(majority?.id === 'majority-stopped' ? [] : stalls), ...failures].filter(({ server }) => server.role !== 'client');
     const sinceMs = Math.min(...losses.map(({ atMs }) => atMs), ...stepDowns.map(({ firstMs }) => firstMs));
     const isOwn = new Set(own);
     const isCause = (fault: Fault): boolean =>
       losses.some((loss) => couldCostLeader(fault, loss)) ||
       stepDowns.some((report) => leadsTo(fault, report)) ||
       (isOwn.has(fault) && fault.firstMs > sinceMs && keepsServerDown(fault));
-    const findings = [...losses.map(({ finding }) => finding), ...(majority === null ? [] : [majority])];
-    return { findings, reports: stepDowns, causes: suspects.filter(isCause) };
+    const shown = [...losses.map(({ finding }) => finding), ...(majority === null ? [] : [majority])];
+    return { findings: shown, reports: stepDowns, causes: suspects.filter(isCause) };
   }
 
   const reports = own.filter(({ match }) => match.rule.ends !== 'session');
-  if (reports.length > 0 || absences.length > 0) {
+  const findings = majority === null ? absences : [majority, ...absences];
+  if (reports.length > 0 || findings.length > 0) {
     const partings = reports.filter(({ match }) => match.rule.ends === 'following');
     const isCause = (stall: Fault): boolean => partings.some((report) => areLinked(stall, report) && leadsTo(stall, report));
-    return { findings: absences, reports, causes: stalls.filter(isCause) };
+    return { findings, reports, causes: stalls.filter(isCause) };
   }
 
   const isCause = (fault: Fault): boolean => own.some((report) => reachesSession(fault, report) && leadsTo(fault, report));

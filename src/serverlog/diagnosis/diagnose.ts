@@ -8,10 +8,10 @@ import { findEpisodes, recoveryMs, type Episode, type Fault } from './episodes.t
 import type { Finding } from './finding.ts';
 import { compareOutages, groupOutages, type OutageGroup } from './incidents.ts';
 import type { DiagnosedLoss } from './leader-loss.ts';
+import { findLostMajority } from './majority.ts';
 import { duplicateIdFindings, standaloneFindings } from './membership.ts';
 import { findOutages } from './outages.ts';
 import { ruleFindings } from './rule-findings.ts';
-import { findStoppedMajority } from './stops.ts';
 
 export interface LogIncident extends Pick<OutageGroup, 'outages' | 'lines'> {
   /** What caused it, or else what shows it. Null if the logs show only that servers changed their roles. */
@@ -119,7 +119,12 @@ function explain(group: OutageGroup, clues: Clues): Explanation {
 
   const { losses, absences } = lossesAndAbsences(group);
   const stepDown = shown.findLast(({ match }) => match.rule.ends === 'quorum');
-  const majority = stepDown === undefined ? null : findStoppedMajority(timeline, stepDown, nearby);
+  const lost =
+    stepDown === undefined
+      ? (signs.find((sign) => sign.majority !== undefined)?.majority ?? null)
+      : findLostMajority(timeline, stepDown.server, stepDown.quote.atMs, nearby, stepDown);
+  // What happened to the leader says more, unless it stepped down itself because the others were down.
+  const majority = losses.length === 0 || (stepDown !== undefined && lost?.id === 'majority-stopped') ? lost : null;
   const combined = [...losses.map(({ finding }) => finding), ...(majority === null ? [] : [majority]), ...absences];
 
   // Servers that share an ID can cause any outage, but a standalone server can't bring down the others' leader.

@@ -21,6 +21,8 @@ export interface Episode extends Readonly<RuleMatches>, Pick<Fault, 'server' | '
 
 /** A problem that clears up within this time is part of a normal start or election. */
 export const TRANSIENT_MS_MAX = 60_000;
+/** For a log that names no timeout. It's tickTime × syncLimit in the sample configuration. */
+export const DEFAULT_TIMEOUT_MS = 10_000;
 /** A client retries within this time, so an entry that follows a problem so closely is part of it. */
 const RETRY_MS = 5000;
 /** A stall that begins this soon after another leaves no time to catch up. */
@@ -135,7 +137,16 @@ function listEpisodes(uncorrected: readonly RuleMatches[], server: LoggedServer,
 }
 
 function isTransient(episode: Episode): boolean {
-  return isOver(episode) && episode.match.rule.canPass === true && lengthMs(episode) < TRANSIENT_MS_MAX;
+  return (isOver(episode) || stopsRetrying(episode)) && episode.match.rule.canPass === true && lengthMs(episode) < TRANSIENT_MS_MAX;
+}
+
+/**
+ * Without INFO lines, a recovery shows only as the end of the retries while the log goes on. That proves nothing about a peer, which a
+ * server stops calling once it has a quorum.
+ */
+function stopsRetrying({ server, match, lastMs }: Episode): boolean {
+  const isOwnRetry = server.role === 'server' && match.rule.weight === 'weak' && match.groups['sid'] === undefined;
+  return isOwnRetry && !logsInfo(server) && server.lastMs - lastMs > DEFAULT_TIMEOUT_MS;
 }
 
 function explains({ match, firstMs, lastMs }: RuleMatches, other: RuleMatches): boolean {

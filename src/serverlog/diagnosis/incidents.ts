@@ -1,7 +1,7 @@
 /** Groups outages into incidents, and says which is worse. */
 import type { TimeSpan } from '../source.ts';
 import { ABSENCE_MS_MIN } from './departures.ts';
-import { TRANSIENT_MS_MAX } from './episodes.ts';
+import { DEFAULT_TIMEOUT_MS, TRANSIENT_MS_MAX } from './episodes.ts';
 import type { Outage, Sign } from './outages.ts';
 
 /** Outages that began together, or while there was no leader. */
@@ -64,15 +64,24 @@ export function groupOutages(signs: readonly Sign[]): OutageGroup[] {
 
 /** Negative if `a` is worse. Among outages of one severity, an open one is the worst, and then the longest. */
 export function compareOutages(a: Outage, b: Outage): number {
-  return severityOf(a) - severityOf(b) || Number(b.end === 'open') - Number(a.end === 'open') || b.toMs - b.fromMs - (a.toMs - a.fromMs);
+  return severityOf(a) - severityOf(b) || Number(b.end === 'open') - Number(a.end === 'open') || rankedLengthMs(b) - rankedLengthMs(a);
 }
 
-const SEVERITIES = ['data', 'leader', 'server', 'failover', 'brief absence', 'session'] as const;
+/** A timeout of unknown length counts as the usual one. That's a guess, so it only ranks outages and is never reported. */
+function rankedLengthMs({ fromMs, toMs, began }: Outage): number {
+  return toMs - fromMs + (began === 'earlier' ? DEFAULT_TIMEOUT_MS : 0);
+}
+
+const SEVERITIES = ['data', 'leader', 'server', 'failover', 'unmeasured absence', 'brief absence', 'session'] as const;
 
 /** 0 is the worst. */
-export function severityOf({ kind, end, fromMs, toMs }: Outage): number {
-  if (kind === 'leader' && end === 'recovered' && toMs - fromMs < FAILOVER_MS_MAX) return SEVERITIES.indexOf('failover');
-  if (kind === 'server' && end !== 'open' && toMs - fromMs < ABSENCE_MS_MIN) return SEVERITIES.indexOf('brief absence');
+export function severityOf(outage: Outage): number {
+  const { kind, end, mayBeBrief } = outage;
+  const lengthMs = rankedLengthMs(outage);
+  if (kind === 'leader' && (end === 'recovered' || mayBeBrief === true) && lengthMs < FAILOVER_MS_MAX)
+    return SEVERITIES.indexOf('failover');
+  if (kind === 'server' && end === 'unknown') return SEVERITIES.indexOf('unmeasured absence');
+  if (kind === 'server' && end === 'recovered' && lengthMs < ABSENCE_MS_MIN) return SEVERITIES.indexOf('brief absence');
   return SEVERITIES.indexOf(kind);
 }
 
@@ -94,10 +103,10 @@ function settledMsOf({ kind, server, end, fromMs, toMs, loss }: Sign): number {
 }
 
 /** A measured outage replaces one of unknown length. Of two that don't overlap, the worse one remains. */
-function joinOutages(earlier: Outage | undefined, { kind, server, end, fromMs, toMs }: Outage): Outage {
-  const later = { kind, server, end, fromMs, toMs };
+function joinOutages(earlier: Outage | undefined, { kind, server, end, fromMs, toMs, began, mayBeBrief }: Outage): Outage {
+  const later = { kind, server, end, fromMs, toMs, began, mayBeBrief };
   if (earlier === undefined || (earlier.end === 'unknown' && end !== 'unknown')) return later;
-  if (end === 'unknown') return earlier;
+  if (end === 'unknown') return earlier.end === 'unknown' && compareOutages(later, earlier) < 0 ? later : earlier;
   if (earlier.end === 'recovered' && fromMs > earlier.toMs) return compareOutages(earlier, later) <= 0 ? earlier : later;
   return toMs > earlier.toMs ? { ...earlier, toMs, end } : earlier;
 }

@@ -3,7 +3,7 @@ import { joinWithAnd } from '../../base/english.ts';
 import type { LogEvent } from '../source.ts';
 import { syncLimitMs } from '../states.ts';
 import { between, formatLogSecond, lastIndexAtOrBefore, periodAt, type LoggedServer, type LogTimeline } from '../timeline.ts';
-import { TRANSIENT_MS_MAX } from './episodes.ts';
+import { DEFAULT_TIMEOUT_MS, TRANSIENT_MS_MAX } from './episodes.ts';
 import { inTimeOrder, roughDurationText, stopAdvice, toQuote, type Evidence, type Finding } from './finding.ts';
 import { downEvidence, ELECTION_START_MS, findDownServers } from './stops.ts';
 
@@ -35,11 +35,15 @@ const CONSEQUENCE_RULE_IDS = [
 const SAME_LOSS_WINDOW_MS = 3000;
 const EVENTS_AFTER = 2000;
 
+/** If the logs don't give a timeout's length, an outage may have begun `later` than its stated start, or did begin `earlier`. */
+export type Onset = 'earlier' | 'later';
+
 export interface DiagnosedLoss extends Pick<LeaderLoss, 'leader' | 'atMs'> {
   /** The server that reports it first. */
   readonly witness: LoggedServer;
-  /** When the leader had stopped working at the latest. A frozen one is missed only after a timeout. */
+  /** When the leader stopped working. A frozen one is missed only after a timeout. */
   readonly sinceMs: number;
+  readonly began?: Onset;
   /** When the logs next show a leader, or this server's restart; Infinity if they don't. */
   readonly untilMs: number;
   readonly finding: Finding;
@@ -54,7 +58,7 @@ export function findLeaderLosses(timeline: LogTimeline): DiagnosedLoss[] {
   const starts = events.flatMap((event, i) => (LOSS_REPORT_RULE_IDS.includes(event.match?.rule.id ?? '') ? [{ event, i }] : []));
   for (const { event, i } of starts) {
     if (event.atMs < untilMs) continue;
-    const leader = leaderAt(servers, event);
+    const leader = leaderAt(servers, event) ?? onlyPossibleLeader(timeline, events, event.atMs);
     const witness = servers.find(({ name }) => name === event.server);
     if (leader === undefined || witness === undefined) continue;
 
@@ -62,11 +66,20 @@ export function findLeaderLosses(timeline: LogTimeline): DiagnosedLoss[] {
     const finding = stoppedLeaderFinding(loss, timeline) ?? pausedLeaderFinding(loss, timeline) ?? partitionedLeaderFinding(loss, timeline);
     if (finding === null) continue;
 
-    const sinceMs = Math.max(finding.silence?.fromMs ?? loss.atMs, loss.atMs - (syncLimitMs(limitSettings(leader, servers)) ?? 0));
-    losses.push({ leader, witness, sinceMs, atMs: loss.atMs, untilMs: loss.untilMs, finding: withLostQuorum(finding, loss, timeline) });
+    const onset = onsetOf(loss, finding, syncLimitMs(limitSettings(leader, servers)));
+    losses.push({ leader, witness, ...onset, atMs: loss.atMs, untilMs: loss.untilMs, finding: withLostQuorum(finding, loss, timeline) });
     untilMs = Math.max(event.atMs + SAME_LOSS_WINDOW_MS, loss.untilMs < Infinity ? loss.untilMs : 0);
   }
   return losses;
+}
+
+function onsetOf({ atMs, reports }: LeaderLoss, { silence }: Finding, limitMs: number | null): Pick<DiagnosedLoss, 'sinceMs' | 'began'> {
+  if (reports[0]?.match?.rule.id !== 'leader-silent' && silence === undefined) return { sinceMs: atMs };
+  if (limitMs !== null) return { sinceMs: Math.max(silence?.fromMs ?? -Infinity, atMs - limitMs) };
+
+  // The leader's last entry is a useful bound only if it's recent, because an idle leader logs nothing.
+  const isRecent = silence !== undefined && atMs - silence.fromMs <= DEFAULT_TIMEOUT_MS;
+  return isRecent ? { sinceMs: silence.fromMs, began: 'later' } : { sinceMs: atMs, began: 'earlier' };
 }
 
 function describeLoss(leader: LoggedServer, atMs: number, after: readonly LogEvent[]): LeaderLoss {
@@ -124,6 +137,16 @@ function leaderAt(servers: readonly LoggedServer[], { server, atMs }: LogEvent):
   const since = (each: LoggedServer): number => periodAt(each, atMs - 200)?.fromMs ?? 0;
   const leaders = servers.filter((each) => each.name !== server && periodAt(each, atMs - 200)?.state === 'leading');
   return leaders.sort((a, b) => since(b) - since(a))[0];
+}
+
+/** A log that begins just before a failure may show no role. It's the leader's if all the other servers were following. */
+function onlyPossibleLeader({ servers, members }: LogTimeline, events: readonly LogEvent[], atMs: number): LoggedServer | undefined {
+  const reports = between(events, (event) => event.atMs, atMs, atMs + SAME_LOSS_WINDOW_MS).filter(({ match }) =>
+    LOSS_REPORT_RULE_IDS.includes(match?.rule.id ?? ''),
+  );
+  const candidates = members.filter((name) => !reports.some(({ server }) => server === name));
+  if (members.length < 3 || candidates.length !== 1) return undefined;
+  return servers.find((each) => each.name === candidates[0] && periodAt(each, atMs) === undefined);
 }
 
 function takeoverEvidence({ takeover, atMs }: LeaderLoss): Evidence[] {
@@ -194,7 +217,7 @@ function pausedLeaderFinding(loss: LeaderLoss, timeline: LogTimeline): Finding |
   if (silence === undefined || timeouts.length === 0 || silence.after.atMs < atMs + tickMs) return null;
   // A leader that still has a quorum has no reason to log anything.
   const stepsDown = after.find(({ server, pattern }) => server === name && (pattern?.shows === 'resigns' || pattern?.state === 'looking'));
-  if (stepsDown === undefined || stepsDown.atMs > silence.after.atMs + (limitMs ?? 10_000) || loss.untilMs > silence.after.atMs)
+  if (stepsDown === undefined || stepsDown.atMs > silence.after.atMs + (limitMs ?? DEFAULT_TIMEOUT_MS) || loss.untilMs > silence.after.atMs)
     return null;
   const fromMs = silence.before.atMs;
   const toMs = silence.after.atMs;

@@ -8,11 +8,12 @@ import { keepsServerDown, takesServerOut } from './causes.ts';
 import { ABSENCE_MS_MIN, findDepartures, isSeenAfter } from './departures.ts';
 import { logsInfo, recoveryMs, TRANSIENT_MS_MAX, type Fault } from './episodes.ts';
 import type { Finding } from './finding.ts';
-import { findLeaderLosses, type DiagnosedLoss } from './leader-loss.ts';
-import { EXIT_MS, findRestarts, type DiagnosedRestart } from './stops.ts';
+import { findLeaderLosses, type DiagnosedLoss, type Onset } from './leader-loss.ts';
+import { findLostMajority, refusedUntilMs, timeoutsAround } from './majority.ts';
+import { ELECTION_START_MS, EXIT_MS, findRestarts, type DiagnosedRestart } from './stops.ts';
 
 export const OUTAGE_KINDS = ['data', 'leader', 'server', 'session'] as const;
-/** An `open` outage lasts at least until `toMs`. If its end is `unknown`, so is its length, and `toMs` equals `fromMs`. */
+/** An outage lasts at least until `toMs`. If it's `open`, the logs end during it, and if its end is `unknown`, they don't show a recovery. */
 export const OUTAGE_ENDS = ['recovered', 'open', 'unknown'] as const;
 
 export interface Outage extends TimeSpan {
@@ -20,6 +21,9 @@ export interface Outage extends TimeSpan {
   readonly end: (typeof OUTAGE_ENDS)[number];
   /** Who was out. Null stands for the whole ensemble if the leader was lost, and otherwise for a follower that the logs don't name. */
   readonly server: string | null;
+  readonly began?: Onset | undefined;
+  /** Whether it's an election in a log that wouldn't show a quick end. */
+  readonly mayBeBrief?: boolean | undefined;
 }
 
 /** An outage, and what in the logs shows it. */
@@ -28,6 +32,7 @@ export interface Sign extends Outage {
   readonly loss?: DiagnosedLoss;
   readonly restart?: DiagnosedRestart;
   readonly departure?: Finding;
+  readonly majority?: Finding;
 }
 
 type TimesByServer = ReadonlyMap<LoggedServer, readonly number[]>;
@@ -84,7 +89,7 @@ function extent(fromMs: number, recoveredMs: number, openUntilMs: number | null)
   return openUntilMs === null ? { fromMs, toMs: fromMs, end: 'unknown' } : { fromMs, toMs: Math.max(fromMs, openUntilMs), end: 'open' };
 }
 
-/** The times without a leader. One begins when the leader steps down, or when a majority goes looking for another. */
+/** The times without a leader. One begins when the leader steps down, or when a majority is down or goes looking for another. */
 function leaderGaps(timeline: LogTimeline, losses: readonly DiagnosedLoss[], faults: readonly Fault[], rejoins: TimesByServer): Sign[] {
   const { servers, members } = timeline;
   const quorum = Math.floor(Math.max(3, members.length) / 2) + 1;
@@ -109,21 +114,45 @@ function leaderGaps(timeline: LogTimeline, losses: readonly DiagnosedLoss[], fau
       return isDeposed ? { ...ownOutage(server, firstMs, rejoins), fault } : { ...gapAt(firstMs, server), fault };
     });
 
-  const elections = servers.flatMap((server) =>
-    server.periods.flatMap(({ state, fromMs }, i) => {
-      const before = server.periods[i - 1];
-      if (state !== 'looking' || before === undefined || before.state === 'looking' || before.toMs < fromMs) return [];
-      const lookers = servers.filter((each) => {
-        const period = periodAt(each, fromMs);
-        return period?.state === 'looking' && period.toMs >= fromMs;
-      });
-      const hadWorked = before.fromMs === server.firstMs || nextTime(rejoins.get(server), before.fromMs - 1) <= fromMs;
-      return hadWorked && lookers.length >= quorum ? [gapAt(fromMs, server)] : [];
-    }),
-  );
+  const starts = new Map(servers.map((server) => [server, electionTimes(server, rejoins)]));
+  const isLooking = (server: LoggedServer, atMs: number): boolean => {
+    if (!logsInfo(server)) return nextTime(starts.get(server), atMs - ELECTION_START_MS) <= atMs;
+    const period = periodAt(server, atMs);
+    return period?.state === 'looking' && period.toMs >= atMs;
+  };
 
-  const lost = losses.map((loss): Sign => ({ ...gapAt(loss.atMs, loss.witness), fromMs: loss.sinceMs, loss }));
+  // Without INFO lines, only the retries show that an election went on, and the logs may not mention every server.
+  const unmeasuredGapAt = (atMs: number, witness: LoggedServer): Sign => {
+    const hasAllLogs = servers.filter(({ role }) => role === 'server').length >= Math.max(3, members.length);
+    const toMs = refusedUntilMs(witness, atMs, nextTime(starts.get(witness), atMs));
+    return { kind: 'leader', server: hasAllLogs ? null : witness.subject, fromMs: atMs, toMs, end: 'unknown', mayBeBrief: true };
+  };
+
+  const electionGaps = (server: LoggedServer, atMs: number): Sign[] => {
+    const near = between(faults, ({ quote }) => quote.atMs, atMs - ELECTION_START_MS, atMs + ELECTION_START_MS);
+    const timedOut = timeoutsAround(server, atMs, near).length > 0;
+    const began = timedOut ? 'earlier' : undefined;
+    const gap = logsInfo(server) ? gapAt(atMs, server) : unmeasuredGapAt(atMs, server);
+    if (servers.filter((each) => isLooking(each, atMs)).length >= quorum) return [{ ...gap, began }];
+
+    // If the election ends at once, the servers that were down weren't a majority, and the logs just don't mention the rest.
+    const majority = timedOut || gap.toMs - atMs > ELECTION_START_MS ? findLostMajority(timeline, server, atMs, near) : null;
+    return majority === null ? [] : [{ ...gap, began, majority }];
+  };
+  const elections = [...starts].flatMap(([server, times]) => times.flatMap((atMs) => electionGaps(server, atMs)));
+
+  const lost = losses.map((loss): Sign => ({ ...gapAt(loss.atMs, loss.witness), fromMs: loss.sinceMs, began: loss.began, loss }));
   return [...lost, ...stepDowns, ...elections].sort((a, b) => a.fromMs - b.fromMs);
+}
+
+/** When the server gave up a role in which it had worked. */
+function electionTimes(server: LoggedServer, rejoins: TimesByServer): number[] {
+  if (!logsInfo(server)) return factTimes(server, ['leaves']);
+  return server.periods.flatMap(({ state, fromMs }, i) => {
+    const before = server.periods[i - 1];
+    if (state !== 'looking' || before === undefined || before.state === 'looking' || before.toMs < fromMs) return [];
+    return before.fromMs === server.firstMs || nextTime(rejoins.get(server), before.fromMs - 1) <= fromMs ? [fromMs] : [];
+  });
 }
 
 /** The time from when a running server leaves the quorum until it's back. */
@@ -141,10 +170,10 @@ function restartSigns(
   rejoins: TimesByServer,
 ): Sign[] {
   const { server, wasLeader, fromMs, toMs } = restart;
-  const noticed = servers.flatMap(({ facts }) => between(facts, ({ atMs }) => atMs, fromMs - EXIT_MS, toMs));
+  const noticed = servers.map(({ facts }) => between(facts, ({ atMs }) => atMs, fromMs - EXIT_MS, toMs));
   const lastWords = between(faults, ({ quote }) => quote.atMs, fromMs - ABSENCE_MS_MIN, fromMs);
   const stoppedMs = Math.min(
-    noticed.find(({ shows, about }) => shows === 'loses' && about === server.name)?.atMs ?? Infinity,
+    ...noticed.map((facts) => facts.find(({ shows, about }) => shows === 'loses' && about === server.name)?.atMs ?? Infinity),
     between(gaps, (gap) => gap.fromMs, fromMs - EXIT_MS, toMs)[0]?.fromMs ?? Infinity,
     lastWords.some((fault) => fault.server === server && fault.match.rule.weight === 'fatal') ? fromMs : Infinity,
   );
@@ -152,7 +181,8 @@ function restartSigns(
   const back = ownOutage(server, toMs, rejoins);
   const span = stoppedMs === Infinity || back.end === 'unknown' ? extent(Math.min(stoppedMs, toMs), Infinity, null) : { fromMs: stoppedMs };
   const own: Sign = { ...back, ...span, restart };
-  return wasLeader ? [own, { kind: 'leader', server: null, ...extent(own.fromMs, Infinity, null) }] : [own];
+  // By the time that it starts again, the others may long have had a new leader.
+  return wasLeader && stoppedMs < Infinity ? [own, { kind: 'leader', server: null, ...extent(stoppedMs, Infinity, null) }] : [own];
 }
 
 function faultSigns(fault: Fault, endMs: number): Sign[] {
@@ -169,7 +199,9 @@ function faultSigns(fault: Fault, endMs: number): Sign[] {
   const peer = peerOf(match);
   const isDown = keepsServerDown(fault);
   const isStuck = rule.weight !== 'fatal' && logsInfo(server) && (peer !== null || server.periods.at(-1)?.state !== 'following');
-  const span = extent(firstMs, recoveryMs(fault), isDown ? endMs : isStuck ? lastMs : null);
+  // Without INFO lines, a server's log shows that it recovered, but not when.
+  const recoveredMs = server.role === 'client' || logsInfo(server) ? recoveryMs(fault) : Infinity;
+  const span = extent(firstMs, recoveredMs, isDown ? endMs : isStuck ? lastMs : null);
   const own: Sign = { kind: 'server', server: peer ?? server.subject, ...span, fault };
   const wasLeader = isDown && periodAt(server, firstMs)?.state === 'leading';
   return wasLeader ? [own, { kind: 'leader', server: null, ...instant }] : [own];

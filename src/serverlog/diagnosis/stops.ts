@@ -1,5 +1,4 @@
 /** Finds servers whose process ended. A process that's killed logs nothing, so only its next start, or its closed port, shows that. */
-import { joinWithAnd } from '../../base/english.ts';
 import type { LogEvent, TimeSpan } from '../source.ts';
 import {
   between,
@@ -12,8 +11,8 @@ import {
 } from '../timeline.ts';
 import { findLeaderTerms } from '../two-leaders.ts';
 import { ABSENCE_MS_MIN } from './departures.ts';
-import { TRANSIENT_MS_MAX, type Fault } from './episodes.ts';
-import { inTimeOrder, roughDurationText, stopAdvice, toQuote, type Evidence, type Finding } from './finding.ts';
+import { logsInfo, TRANSIENT_MS_MAX } from './episodes.ts';
+import { roughDurationText, stopAdvice, toQuote, type Evidence, type Finding } from './finding.ts';
 
 /** The time from a process's last entry until the next one starts. */
 interface Restart extends TimeSpan {
@@ -33,7 +32,7 @@ export const EXIT_MS = 100;
 /** Returns the restarts of leaders, and those that may have kept a follower away for a while. */
 export function findRestarts(timeline: LogTimeline): DiagnosedRestart[] {
   return timeline.servers
-    .flatMap(listRestarts)
+    .flatMap((server) => listRestarts(server, timeline))
     .filter(({ wasLeader, fromMs, toMs }) => wasLeader || toMs - fromMs >= ABSENCE_MS_MIN)
     .flatMap((restart) => diagnoseRestart(restart, timeline) ?? []);
 }
@@ -60,40 +59,10 @@ function diagnoseRestart(restart: Restart, timeline: LogTimeline): DiagnosedRest
   return { ...restart, finding };
 }
 
-/** Returns a finding if so many servers were down at this step-down that no quorum was left. */
-export function findStoppedMajority(timeline: LogTimeline, stepDown: Fault, faults: readonly Fault[]): Finding | null {
-  const { server: leader, quote } = stepDown;
-
-  // A process that ends closes its connections. One that timed out may have been frozen or behind a firewall instead.
-  const timeouts = faults.filter(({ match: { rule } }) => rule.ends === 'following' && rule.weight !== 'symptom');
-  if (timeouts.some(({ firstMs, lastMs }) => firstMs - ELECTION_START_MS < quote.atMs && quote.atMs < lastMs + ELECTION_START_MS))
-    return null;
-
-  const down = findDownServers(leader, quote.atMs, timeline);
-  if (down.length < Math.max(2, timeline.members.length / 2)) return null;
-
-  const names = joinWithAnd(down.map(({ name }) => name));
-  const stepsDown = { server: leader.name, text: `${leader.name} steps down without a quorum.`, quotes: [quote] };
-  return {
-    id: 'majority-stopped',
-    weight: 'likely',
-    title: `${names} were down, so ${leader.name} lost its quorum`,
-    summary: 'An ensemble serves clients only while a majority of its servers is running.',
-    evidence: inTimeOrder([stepsDown, ...down.flatMap(({ evidence }) => evidence)]),
-    steps: [stopAdvice(names, `up to ${formatLogSecond(quote.atMs, timeline)}`)],
-    scenario: 'failures/follower-crash',
-    bug: null,
-    count: 1,
-    atMs: quote.atMs,
-    isOver: false,
-    explains: ['peer-refuses', 'follower-lost', 'election-link-lost', 'server-stopped', 'follower-gone'],
-  };
-}
-
-/** Returns the leader's peers that the logs show to be down at this time. */
-export function findDownServers(leader: LoggedServer, atMs: number, timeline: LogTimeline): { name: string; evidence: Evidence[] }[] {
+/** Returns the server's peers that the logs show to be down at this time. */
+export function findDownServers(server: LoggedServer, atMs: number, timeline: LogTimeline): { name: string; evidence: Evidence[] }[] {
   return timeline.members.flatMap((name) => {
-    const evidence = name === leader.name ? null : downEvidence(name, atMs, timeline);
+    const evidence = name === server.name ? null : downEvidence(name, atMs, timeline);
     return evidence === null ? [] : [{ name, evidence }];
   });
 }
@@ -108,30 +77,52 @@ export function downEvidence(name: string, atMs: number, { servers, events }: Lo
       : [{ server: refusal.server, text: `Nothing listens on ${name}'s election port.`, quotes: [toQuote(refusal)] }];
   const server = servers.find((each) => each.name === name);
   const last = server?.sources.at(-1)?.last;
-  if (server === undefined || last === undefined) return refused;
+  if (server === undefined || last === undefined || (refusal !== undefined && refusal.atMs < server.firstMs)) return refused;
 
   const absence = server.absences[lastIndexAtOrBefore(server.absences, ({ fromMs }) => fromMs, atMs + EXIT_MS)];
   const restarts = absence !== undefined && atMs < absence.toMs && Number.isFinite(absence.toMs - absence.fromMs);
   if (restarts) return [...(refused ?? []), ...restartEvidence(name, absence, events)];
 
   // A log can also end because it was copied before the incident.
-  if (refused === null || server.lastMs > atMs + EXIT_MS) return null;
+  if (refused === null) return null;
+  if (server.lastMs > atMs + EXIT_MS) {
+    // Without INFO lines, a log shows no restart. But a running server would have warned about its broken connections.
+    const isSilent = !logsInfo(server) && !near.some((event) => event.server === name && event.atMs > atMs - EXIT_MS);
+    return isSilent ? refused : null;
+  }
   return [{ server: name, text: `${name}'s log ends.`, quotes: [correctClockSkew(last, server.aheadMs)] }, ...refused];
 }
 
 /** Lists the times when a server in a role was replaced by a process that reached an election. One that didn't may be a second copy. */
-function listRestarts(server: LoggedServer): Restart[] {
+function listRestarts(server: LoggedServer, timeline: LogTimeline): Restart[] {
   const { absences, periods } = server;
   const termEnds = new Set(findLeaderTerms(server).map(({ toMs }) => toMs));
   return absences.flatMap(({ fromMs, toMs }, i) => {
     const before = periodAt(server, fromMs);
-    const hadRole = before !== undefined && before.state !== 'looking' && before.fromMs >= (absences[i - 1]?.toMs ?? -Infinity);
     const runsAgain = fromMs <= toMs && toMs <= (periods.at(-1)?.fromMs ?? -Infinity);
-    if (!hadRole || !runsAgain) return [];
+    if (!runsAgain) return [];
+
+    // A log may begin too late to show the role, or even the old process. Then its peers have to show that it was running.
+    if (before === undefined) {
+      const lostMs = i === 0 ? lastDisconnectMs(server, { fromMs, toMs }, timeline) : null;
+      return lostMs === null ? [] : [{ server, fromMs: fromMs === -Infinity ? lostMs : fromMs, toMs, wasLeader: false }];
+    }
+    if (before.state === 'looking' || before.fromMs < (absences[i - 1]?.toMs ?? -Infinity)) return [];
 
     const ledFromTheStart = before.state === 'leading' && before.fromMs === server.firstMs;
     return [{ server, fromMs, toMs, wasLeader: ledFromTheStart || termEnds.has(before.toMs) }];
   });
+}
+
+/** When a peer's connection to the server broke during this span, with no contact afterward; null if none did. */
+function lastDisconnectMs({ name }: LoggedServer, { fromMs, toMs }: TimeSpan, { events, servers }: LogTimeline): number | null {
+  const broken = between(events, ({ atMs }) => atMs, fromMs - EXIT_MS, toMs).findLast(
+    ({ match }) => match?.rule.id === 'election-link-lost' && `s${match.groups['sid']}` === name,
+  );
+  if (broken === undefined) return null;
+
+  const later = servers.flatMap(({ facts }) => between(facts, ({ atMs }) => atMs, broken.atMs, toMs));
+  return later.some(({ about, shows }) => about === name && shows !== 'loses') ? null : broken.atMs;
 }
 
 function restartEvidence(name: string, { fromMs, toMs }: TimeSpan, events: readonly LogEvent[]): Evidence[] {
