@@ -97,13 +97,20 @@ suite('browser', findChromium(), (chromium) => {
 
   test('a double click on Kill the leader counts once', async () => {
     const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
+    // The next action clears a refusal, so it has to be caught when it appears.
+    const refusal = await page.evaluateHandle(() => {
+      const seen = { hasAppeared: false };
+      const look = (): void => void (seen.hasAppeared ||= /can.t run/.test(document.body.textContent));
+      new MutationObserver(look).observe(document.body, { subtree: true, childList: true });
+      return seen;
+    });
+
     await button(page, 'Kill the leader').dblclick();
     await server(page, 's3', 'Down').waitFor();
     // Commands run in order, so the second click would have had its effect before this.
     await runCommand(page, 'kill: s1');
     await server(page, 's1', 'Down').waitFor();
-    expect(await page.getByText(/can.t run/).count()).toBe(0);
-    expect(await server(page, 's3', 'Down').count()).toBe(1);
+    expect(await refusal.jsonValue()).toEqual({ hasAppeared: false });
   });
 
   test('Skip to the result shows it, and the run plays on', async () => {

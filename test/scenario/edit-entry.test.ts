@@ -93,7 +93,7 @@ test.for(EDITS)('%s changes only that data', ([, onText, onData]) => {
 });
 
 test('an edit inside braces keeps the numbers of later lines', () => {
-  const text = '{ studentFile: a.ts, clients: [\n    { program: {\n        a.ts: x }, run: run }],\n  script: [] } # mine\n';
+  const text = 'studentFile: a.ts\nclients:\n  - { program: {\n        a.ts: x }, run: run }\nscript: [] # mine\n';
   const edited = withProgram(removeEntry(text, ['studentFile']), ['clients', 0, 'program'], NEW_FILES);
-  expect(edited.split('\n')[3]).toBe('  script: [] } # mine');
+  expect(edited.split('\n')[4]).toBe('script: [] # mine');
 });
