@@ -22,7 +22,7 @@ import { measureReadings } from '../simulation/readings.ts';
 import { misreadVariables } from '../simulation/warnings/misread-values.ts';
 import type { RunWarning } from '../simulation/warnings/warning.ts';
 import { valueAt } from '../scenario/yaml-text.ts';
-import { expectedCondition } from '../scenario/document.ts';
+import { expectedCondition } from '../scenario/expected-condition.ts';
 import { listWrittenLines, type WrittenLine } from './written-lines.ts';
 
 /** An expectation about a measurement, with its text. */

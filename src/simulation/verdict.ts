@@ -2,7 +2,8 @@
 import type { PropertyReport } from '../properties/checker.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { matchesCountRange } from '../scenario/count-range.ts';
-import { expectedCondition, type Expectation } from '../scenario/document.ts';
+import type { Expectation } from '../scenario/document.ts';
+import { expectedCondition } from '../scenario/expected-condition.ts';
 import { capitalizeSentence } from '../text/capitalization.ts';
 import { shortTimeText } from '../text/time.ts';
 import { scriptStateOf } from './driver.ts';

@@ -1,6 +1,7 @@
 /** Picks the failed line to explain, and plays a run up to its failure. */
 import { notesOf } from '../../actions/note.ts';
-import { expectedCondition, type Expectation } from '../../scenario/document.ts';
+import type { Expectation } from '../../scenario/document.ts';
+import { expectedCondition } from '../../scenario/expected-condition.ts';
 import type { SourceLocation } from '../../scenario/input-error.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import { scriptStateOf } from '../../simulation/driver.ts';

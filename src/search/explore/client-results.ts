@@ -1,6 +1,6 @@
 /** The results of an exploration as its clients see them. */
 import { affirmed, parseCondition, type Condition } from '../../scenario/condition.ts';
-import { expectedCondition } from '../../scenario/document.ts';
+import { expectedCondition } from '../../scenario/expected-condition.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { describeExpectedReply, evaluateStateExpectation } from '../../simulation/outcome.ts';
 import { operationText } from '../../text/narration/operations.ts';

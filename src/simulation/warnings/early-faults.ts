@@ -5,7 +5,7 @@ import { isUp, parseServerRefs, resolveNodes } from '../../actions/server-ref.ts
 import { joinFirstFew } from '../../base/english.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { canRoundTrip } from '../../kernel/link-path.ts';
-import { expectedCondition } from '../../scenario/document.ts';
+import { expectedCondition } from '../../scenario/expected-condition.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import type { RunWarning } from './warning.ts';
 

@@ -1,7 +1,7 @@
 /** Warnings about figures that don't measure what the scenario asks. */
 import { ELECTIONS, type Measurement } from '../../measurements/measure.ts';
 import { formatFlowYaml } from '../../scenario/click.ts';
-import { expectedCondition } from '../../scenario/document.ts';
+import { expectedCondition } from '../../scenario/expected-condition.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { listMeasuredNames } from '../../scenario/programs/client-programs.ts';
 import { parseThreshold, workloadNames } from '../../scenario/workloads/measurement-names.ts';

@@ -1,7 +1,7 @@
 /** Warns about a condition that held only because a server hadn't loaded its tree, a process was paused, or an observer didn't count. */
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { parseCondition } from '../../scenario/condition.ts';
-import { expectedCondition } from '../../scenario/document.ts';
+import { expectedCondition } from '../../scenario/expected-condition.ts';
 import type { SourceLocation } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { conditionHolds, readCondition } from '../conditions/evaluate-condition.ts';

@@ -10,7 +10,7 @@ import { isRecord, siblingPath, valueAt, type ParsedYaml, type YamlPath } from '
 import { NO_PLACE, type RunWarning } from './warning.ts';
 import { replacePathNames } from '../../actions/named-paths.ts';
 import { adviseOnExpectedResult } from '../../scenario/result-match.ts';
-import { expectedCondition } from '../../scenario/document.ts';
+import { expectedCondition } from '../../scenario/expected-condition.ts';
 
 /** A number with commas, such as 1,000, where commas separate a list's entries. In `100,200,300`, they're meant to. */
 const SPLIT_NUMBER = /(?<![\w.,"'])(?:\d{1,3}(?:,\d{3})*,0\d\d|\d,\d{3})(?:,\d{3})*(?!\d|,\d)|(?<=,)\d{1,3}(?:,000)+/;
