@@ -24,7 +24,7 @@ suite('browser', findChromium(), (chromium) => {
     const folder = join(newFolder(), 'memory stick #1');
     cpSync('dist/web', folder, { recursive: true });
     // The browser refuses the page's modules from a file, which is why it falls back to one classic script.
-    bench.expectError(/(blocked by CORS policy|net::ERR_FAILED).*\/assets\//);
+    bench.expectError(/\/assets\/.*blocked by CORS policy|net::ERR_FAILED.*\/assets\//);
     const page = await bench.browser.newPage();
     await page.goto(pathToFileURL(join(folder, 'index.html')).href);
     await page.getByRole('button', { name: 'Kill the leader' }).click();

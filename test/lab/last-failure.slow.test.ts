@@ -45,7 +45,7 @@ test('a failure that still happens comes first with its prints, and stands besid
   const failing = await grade(FAILS_WITH_FIVE);
   expect(failing.code).toBe(0);
   expect(failing.out).toMatch(
-    /^The run that failed last time still fails:[^]*printed:\s+five[^]*: (\d+) of \1 .*\n +The run that failed last time still fails/,
+    /^The run that failed last time still fails:[^]*printed:\s+five[^]*: (\d+) of \1\n +The run that failed last time still fails/,
   );
   expect(readFileSync(KEPT_RUN, 'utf8')).toBe(saved);
 
