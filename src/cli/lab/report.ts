@@ -57,7 +57,7 @@ export function formatGradingSummary(report: GradingReportJson): string {
   );
 
   const partialCount = submissions.flatMap(describePartial).length;
-  const caveat = partialCount === 0 ? '' : ` (${pluralize(partialCount, 'partial grade')}, because --runs is too low)`;
+  const caveat = partialCount === 0 ? '' : ` (${pluralize(partialCount, 'partial grade')})`;
   const counts = `${complete ? '' : 'Interrupted: '}${submissions.length} graded, ${whole} with full points${caveat}\n`;
   return [counts, ...others, ...absent, ...groups, formatPublishedCopies(report)].join('');
 }
