@@ -4,6 +4,7 @@ import { checkpointsOf } from '../../../src/simulation/simulation.ts';
 import { eventsBetween } from '../../../src/simulation/timeline.ts';
 import { isNarrated, needsSubject } from '../../../src/text/narration/narrate.ts';
 import { narrateBriefly } from '../../../src/text/narration/event-lines.ts';
+import { describeExit } from '../../../src/text/narration/exits.ts';
 import type { CausalStep } from '../../../src/view/causes/evidence.ts';
 import { countUpToEvent } from '../../../src/view/record/binary-search.ts';
 import { obstaclesBegunAt } from '../../../src/view/record/fault-spans.ts';
@@ -83,7 +84,7 @@ export function resultCauses(session: Session, result: FaultResult, replays: Rep
     ...causes,
     ...remainingOutsiders(result),
     ...leaderTimeouts(session, events, result),
-    ...fatalExits(result).filter((exit) => !causes.some((cause) => cause.event === exit.event)),
+    ...fatalExits(eventLog, result).filter((exit) => !causes.some(({ event, text }) => event === exit.event && text.includes(exit.text))),
   ].sort((a, b) => a.event - b.event);
 }
 
@@ -158,9 +159,13 @@ function remainingOutsiders({ end, event, at }: FaultResult): ResultCause[] {
   return outsiders.length === 0 ? [] : [{ event, at, subject: '', text: INCOMPLETE_TEXT, reason: describeOutsiders(outsiders).join(' ') }];
 }
 
-/** The narration has no line for a server that goes down without any action. */
-function fatalExits({ exits }: FaultResult): ResultCause[] {
-  return exits.slice(0, CAUSES_MAX).map(({ event, at, subject }) => ({ event, at, subject, text: FATAL_EXIT_TEXT, reason: '' }));
+/** The servers that went down without any action. An exit has no note if the line before it has announced it. */
+function fatalExits({ entries }: EventLog, { exits }: FaultResult): ResultCause[] {
+  return exits.slice(0, CAUSES_MAX).map(({ event, at, subject }) => {
+    const entry = entries[countUpToEvent(entries, event) - 1];
+    const note = entry?.event === event ? entry.notes.find((each) => each.type === 'node-down' && each.how === 'exit') : undefined;
+    return { event, at, subject, text: note === undefined ? FATAL_EXIT_TEXT : describeExit(note.why), reason: '' };
+  });
 }
 
 function serverEvents({ live, processes }: EventLog, result: FaultResult): Reason[] {
