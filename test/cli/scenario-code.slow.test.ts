@@ -43,5 +43,6 @@ test.for([
   const cwd = newFolder();
   writeFileSync(join(cwd, 'own.yaml'), text);
   const argv = [resolve('src/cli/zablab.mjs'), ...line.split(' '), 'own.yaml'];
-  expect(runNode(argv, { cwd }).stdout).toContain(message);
+  // Several runs exit with 3 if any of them throws, even in the scenario's own code.
+  expect(runNode(argv, { cwd, expectsCrash: line.startsWith('run') }).stdout).toContain(message);
 });

@@ -6,10 +6,14 @@ import { EXIT_CODE } from '../../src/cli/io/exit-code.ts';
 import { hasCrashed } from './command-line.ts';
 
 /** Runs Node to its end. `words` are its options, the launcher, and the command's arguments. */
-export function runNode(words: readonly string[], options: SpawnSyncOptions = {}) {
+export function runNode(
+  words: readonly string[],
+  { expectsCrash = false, ...options }: SpawnSyncOptions & { expectsCrash?: boolean } = {},
+) {
   const ran = spawnSync(process.execPath, words, { ...options, encoding: 'utf8' });
   const output = `${ran.stdout}${ran.stderr}`;
-  if (hasCrashed(ran.status, output)) throw new Error(`node ${words.join(' ')} had an internal error:\n${output}`);
+  if (expectsCrash) expect(ran.status, output).toBe(EXIT_CODE.bug);
+  else if (hasCrashed(ran.status, output)) throw new Error(`node ${words.join(' ')} had an internal error:\n${output}`);
   return ran;
 }
 
