@@ -6,7 +6,6 @@ import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
 import { atEvent, eventOf, region, runCommand, server, showLanes, titled, workbench } from './workbench.ts';
-import { RESULT_TEXT } from '../../web/text/fault-result.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' } as const;
 
@@ -72,7 +71,6 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, 'Kill the leader').click();
     await button(page, 'Start: Down s3').getByText('Start').waitFor();
     await runCommand(page, '55s');
-    await button(page, RESULT_TEXT.close).click();
     for (const name of ['Kill the leader', 'More faults']) await button(page, name).waitFor();
     await button(page, /^From 15/).click();
     await page.locator('.strip').getByText('Down s3').waitFor();
