@@ -6,6 +6,7 @@ import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
 import { atEvent, eventOf, region, runCommand, server, showLanes, titled, workbench } from './workbench.ts';
+import { RESULT_TEXT } from '../../web/text/fault-result.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' } as const;
 
@@ -71,6 +72,9 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, 'Kill the leader').click();
     await button(page, 'Start: Down s3').getByText('Start').waitFor();
     await runCommand(page, '55s');
+    // The strip reaches back to the latest result's fault until its card is closed.
+    await button(page, /Details$/).click();
+    await button(page, RESULT_TEXT.close).click();
     for (const name of ['Kill the leader', 'More faults']) await button(page, name).waitFor();
     await button(page, /^From 15/).click();
     await page.locator('.strip').getByText('Down s3').waitFor();
