@@ -24,6 +24,7 @@ export const TIMELINE_EVENTS_MAX = 500_000;
 const FACTS_PER_EVENT = 4;
 const UNRECOGNIZED_MAX = 500;
 const SIGHTINGS_MAX = 1000;
+const SHARED_TEXTS_MAX = 5000;
 
 export class TooManyEventsError extends Error {
   override readonly name = 'TooManyEvents';
@@ -54,12 +55,14 @@ export interface ParsedLogs {
   readonly files: LogFileSummary[];
   readonly sources: LogSource[];
   readonly unrecognized: Map<string, UnrecognizedEntryGroup>;
+  /** Recent texts, so that entries that say the same share one string. */
+  readonly texts: Map<string, string>;
   readonly counts: { events: number; routine: number; omitted: number; facts: number; warnings: number; unrecognized: number };
 }
 
 export function emptyLogs(eventsMax: number = TIMELINE_EVENTS_MAX): ParsedLogs {
   const counts = { events: 0, routine: 0, omitted: 0, facts: 0, warnings: 0, unrecognized: 0 };
-  return { eventsMax, files: [], sources: [], unrecognized: new Map(), counts };
+  return { eventsMax, files: [], sources: [], unrecognized: new Map(), texts: new Map(), counts };
 }
 
 /** Adds a file to `logs` and returns a reader for it. The reader's `push` may throw TooManyEventsError. */
@@ -197,19 +200,15 @@ function explainEntry(logs: ParsedLogs, source: LogSource, entry: ServerLogEntry
     if (known.pattern.text !== '') logs.counts.omitted += 1;
     return;
   }
-  const quote = quoteLogEntry(source.file, entry);
-  const { file, line, atMs, message, exception } = quote;
+  const said = quoteLogEntry(source.file, entry);
+  const { file, line, atMs } = said;
+  const message = shareText(logs, said.message);
+  const exception = said.exception === null ? null : shareText(logs, said.exception);
+  const quote = { file, line, atMs, message, exception };
   if (isWarning) logs.counts.warnings += 1;
   // A known message with an unknown exception is still unexplained.
   if (match === null && isWarning && (known === null || exception !== null)) recordUnrecognized(logs, source, level, quote);
-  const text =
-    match !== null
-      ? eventTitle(match, source)
-      : known !== null
-        ? describePatternMatch(known)
-        : message === ''
-          ? 'throws an exception'
-          : `logs "${message}"`;
+  const text = shareText(logs, match === null ? describeEntry(message, known) : eventTitle(match, source));
   if (match !== null && match.rule.title !== '') recordRuleMatch(source, match, quote, text);
   // The fields are copied one by one, because spreading `quote` would be several times slower.
   if (text !== '')
@@ -226,6 +225,21 @@ function explainEntry(logs: ParsedLogs, source: LogSource, entry: ServerLogEntry
       match,
       repeated: 0,
     });
+}
+
+/** Returns an equal string that's already stored, if there is one. A message would otherwise keep its whole line in memory. */
+function shareText({ texts }: ParsedLogs, text: string): string {
+  const stored = texts.get(text);
+  if (stored !== undefined) return stored;
+
+  if (texts.size >= SHARED_TEXTS_MAX) texts.clear();
+  texts.set(text, text);
+  return text;
+}
+
+function describeEntry(message: string, known: PatternMatch | null): string {
+  if (known !== null) return describePatternMatch(known);
+  return message === '' ? 'throws an exception' : `logs "${message}"`;
 }
 
 /** A rule's title as it reads after the name of the server in the timeline. */

@@ -9,7 +9,8 @@ export interface RuleMatches {
   quote: LogQuote;
   /** What that entry says. Others may name another file, host, or session. */
   text: string;
-  readonly countsByText: Map<string, number>;
+  /** Null while every entry says `text`, because a long log has thousands of bursts. */
+  countsByText: Map<string, number> | null;
   firstMs: number;
   lastMs: number;
   count: number;
@@ -26,7 +27,7 @@ const TEXTS_MAX = 32;
 
 export function addRuleMatch(bursts: RuleMatches[], entry: Pick<RuleMatches, 'match' | 'quote' | 'text' | 'stateKey'>): void {
   const { match, quote, text, stateKey } = entry;
-  const burst = { match, quote, text, stateKey, countsByText: new Map([[text, 1]]), firstMs: quote.atMs, lastMs: quote.atMs, count: 1 };
+  const burst = { match, quote, text, stateKey, countsByText: null, firstMs: quote.atMs, lastMs: quote.atMs, count: 1 };
   const last = bursts.at(-1);
   const continuesLast = last !== undefined && match.rule.isStall !== true && gapBetween(last, burst) < SAME_BURST_MS;
   if (continuesLast && bursts.length >= BURSTS_MIN) absorbMatches(last, burst);
@@ -59,18 +60,21 @@ export function joinBursts(bursts: readonly RuleMatches[], isBreak: (fromMs: num
   const episodes: RuleMatches[] = [];
   for (const burst of bursts) {
     const last = episodes.at(-1);
-    if (last === undefined || isBreak(last.lastMs, burst.firstMs)) episodes.push({ ...burst, countsByText: new Map(burst.countsByText) });
-    else absorbMatches(last, burst);
+    if (last !== undefined && !isBreak(last.lastMs, burst.firstMs)) absorbMatches(last, burst);
+    else episodes.push({ ...burst, countsByText: burst.countsByText && new Map(burst.countsByText) });
   }
   return episodes;
 }
 
 function absorbMatches(into: RuleMatches, later: RuleMatches): void {
+  if (into.text !== later.text || into.countsByText !== null || later.countsByText !== null) {
+    const counts = (into.countsByText ??= new Map([[into.text, into.count]]));
+    for (const [text, count] of later.countsByText ?? [[later.text, later.count] as const])
+      if (counts.size < TEXTS_MAX || counts.has(text)) counts.set(text, (counts.get(text) ?? 0) + count);
+  }
+
   if (Number(later.match.groups['ms']) > Number(into.match.groups['ms']))
     [into.match, into.quote, into.text] = [later.match, later.quote, later.text];
-  const counts = into.countsByText;
-  for (const [text, count] of later.countsByText)
-    if (counts.size < TEXTS_MAX || counts.has(text)) counts.set(text, (counts.get(text) ?? 0) + count);
   into.count += later.count;
   into.firstMs = Math.min(into.firstMs, later.firstMs);
   into.lastMs = Math.max(into.lastMs, later.lastMs);

@@ -117,8 +117,13 @@ function listEpisodes(uncorrected: readonly RuleMatches[], server: LoggedServer,
       return latestMs > fromMs && (toMs - fromMs >= TRANSIENT_MS_MAX || latestMs === each.at(-1));
     });
 
+  // The fields are copied one by one, because spreading `burst` would be several times slower.
   const bursts = uncorrected.map((burst) => ({
-    ...burst,
+    match: burst.match,
+    text: burst.text,
+    countsByText: burst.countsByText,
+    count: burst.count,
+    stateKey: burst.stateKey,
     quote: correctClockSkew(burst.quote, aheadMs),
     firstMs: burst.firstMs - aheadMs,
     lastMs: burst.lastMs - aheadMs,

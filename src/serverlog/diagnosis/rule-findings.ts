@@ -60,8 +60,8 @@ function findingOf(all: readonly Episode[], quoted: readonly Episode[], lacksLog
   ];
 }
 
-function repeatsOf({ countsByText, text }: RuleMatches): number {
-  return countsByText.get(text) ?? 1;
+function repeatsOf({ countsByText, text, count }: RuleMatches): number {
+  return countsByText === null ? count : (countsByText.get(text) ?? 1);
 }
 
 function evidenceText(title: string, seen: Episode, sightings: number): string {

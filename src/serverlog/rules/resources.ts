@@ -68,7 +68,8 @@ export const RESOURCE_RULES: readonly LogRule[] = [
   {
     id: 'no-permission',
     weight: 'fatal',
-    when: /(?<path>[^\s:]{1,300}) \((?:Permission denied|Access is denied)\)|AccessDeniedException: (?<denied>\S+)/,
+    when: /[^\s:] \((?:Permission denied|Access is denied)\)|AccessDeniedException: \S/,
+    details: /(?<path>[^\s:]{1,300}) \((?:Permission denied|Access is denied)\)|AccessDeniedException: (?<denied>\S+)/,
     and: /zookeeper|version-2|myid|zoo\.cfg|exiting abnormally/i,
     derive: ({ path, denied }) => ({ path: path ?? denied }),
     title: "{who} doesn't have permission to access {path}",

@@ -52,7 +52,10 @@ export interface LogRule {
   readonly weight: RuleWeight;
   /** Needed only if it differs from that of the other rules in the file, which `reachOf` in match.ts gives. */
   readonly reach?: Reach;
-  /** Must match the message or its exceptions, which are on separate lines. */
+  /**
+   * Must match the message or its exceptions, which are on separate lines. It's tried on every warning, so a leading wildcard, which is
+   * slow, belongs in `details`.
+   */
   readonly when: RegExp;
   /** Must also match. It additionally sees the thread, the logger, and the stack frames. */
   readonly and?: RegExp;

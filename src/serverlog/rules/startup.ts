@@ -12,7 +12,8 @@ export const STARTUP_RULES: readonly LogRule[] = [
   {
     id: 'myid-missing',
     weight: 'fatal',
-    when: /(?<path>\S{0,300}myid) file is missing/,
+    when: /myid file is missing/,
+    details: /(?<path>\S{0,300}myid) file is missing/,
     title: "{who} can't start because its myid file is missing",
     why: 'A member of an ensemble reads its ID from the file myid in dataDir.[[ It looked for {path}.]]',
     derive: ({ path }) => ({ path: path === 'myid' ? undefined : path }),
@@ -35,7 +36,8 @@ export const STARTUP_RULES: readonly LogRule[] = [
   {
     id: 'config-missing',
     weight: 'fatal',
-    when: /(?<path>\S{1,300}) file is missing/,
+    when: /\S file is missing/,
+    details: /(?<path>\S{1,300}) file is missing/,
     and: /Config|Invalid/,
     title: "{who} can't find its configuration file {path}",
     steps: ['Create the file or correct the path. A new installation has only conf/zoo_sample.cfg, which you can copy to conf/zoo.cfg.'],
@@ -50,7 +52,8 @@ export const STARTUP_RULES: readonly LogRule[] = [
   {
     id: 'bad-server-line',
     weight: 'fatal',
-    when: /(?<line>.{0,120}) does not have the form (?:host:port|server_config)|Missing election port for server|Unrecogni[sz]ed peertype|Client and election port must be different|Address unresolved: /,
+    when: / does not have the form (?:host:port|server_config)|Missing election port for server|Unrecogni[sz]ed peertype|Client and election port must be different|Address unresolved: /,
+    details: /(?<line>.{0,120}) does not have the form /,
     derive: ({ line }) => ({ line: line?.replace(/^.*(?:Exception|Error): /, '') }),
     title: '{who} has an invalid server.N line[[ ("{line}")]]',
     steps: [
@@ -202,7 +205,8 @@ export const STARTUP_RULES: readonly LogRule[] = [
   {
     id: 'script-error',
     weight: 'likely',
-    when: /(?<path>\S{0,300}(?:java\.env|zookeeper-env\.sh|zk\w+\.sh)): (?:line )?\d+: (?<error>.{0,100}(?:[Ss]yntax error|unexpected EOF|not found|No such file|Permission denied).{0,60})/,
+    when: /(?:java\.env|zookeeper-env\.sh|zk\w+\.sh): (?:line )?\d+: (?<error>.{0,100}(?:[Ss]yntax error|unexpected EOF|not found|No such file|Permission denied).{0,60})/,
+    details: /(?<path>\S{0,300}\.(?:env|sh)): (?:line )?\d+: /,
     title: 'The start script fails in {path}: {error}',
     steps: ['Fix that line. Settings after it, such as the heap size, may not have been applied.'],
   },
