@@ -27,6 +27,11 @@ export function extractFacts({ pattern: { shows }, values }: PatternMatch, atMs:
   ];
 }
 
+/** Whether the fact shows that this server was running and in reach. */
+export function isContactWith(name: string, { shows, about }: LoggedFact): boolean {
+  return about === name && (shows === 'hears' || shows === 'follower');
+}
+
 const STATES: Readonly<Record<string, ServerState>> = {
   LOOKING: 'looking',
   LEADING: 'leading',

@@ -29,11 +29,23 @@ export type LoggedState = ServerState | 'started' | 'stopped';
  * - `leaves`: it gives up its role for an election. Unlike LOOKING, this is a warning.
  * - `syncs`: it has caught up with its leader.
  * - `follower`: {sid} follows it.
+ * - `dismisses`: it closes the connection of its follower {sid}.
  * - `hears`, `loses`: it has contact with {sid} or {from}, or has lost contact. Without an ID, that's the leader.
  * - `opens`: {session} begins. Every server logs this, and the session ID says where it was opened.
  * - `serves`, `drops`: the client of {session} is connected to it, or no longer is.
  */
-export type LoggedFactKind = 'established' | 'resigns' | 'leaves' | 'syncs' | 'follower' | 'hears' | 'loses' | 'opens' | 'serves' | 'drops';
+export type LoggedFactKind =
+  | 'established'
+  | 'resigns'
+  | 'leaves'
+  | 'syncs'
+  | 'follower'
+  | 'dismisses'
+  | 'hears'
+  | 'loses'
+  | 'opens'
+  | 'serves'
+  | 'drops';
 
 const vote = {
   text: 'receives a vote for s{leader} from s{from} ({state}, epoch {epoch}, zxid {zxid}, round {round})',
@@ -117,6 +129,7 @@ const loss: readonly LogPattern[] = [
   },
   { message: 'Shutdown called. For the reason {why}', text: 'steps down ({why})', shows: 'resigns' },
   { message: 'shutdown Leader! reason: {why}', text: 'steps down ({why})', shows: 'resigns' },
+  { message: 'Synchronously closing socket to learner {sid}.', text: '', shows: 'dismisses' },
   { message: '******* GOODBYE {address} ********', text: 'closes its connection to the follower or observer at {address}' },
 ];
 

@@ -186,7 +186,10 @@ export function between<T>(items: readonly T[], timeOf: (item: T) => number, fro
 
 function serverNames(servers: readonly LoggedServer[]): string[] {
   const names = new Set(servers.flatMap(({ sid }) => (sid === null ? [] : [`s${sid}`])));
-  for (const { facts } of servers) for (const { about } of facts) if (about.startsWith('s')) names.add(about);
+  for (const { facts } of servers) {
+    // A leader calls a port probe "learner 0".
+    for (const { about, shows } of facts) if (about.startsWith('s') && shows !== 'dismisses') names.add(about);
+  }
   return [...names].sort((a, b) => Number(a.slice(1)) - Number(b.slice(1)));
 }
 

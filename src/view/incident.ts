@@ -1,7 +1,7 @@
 /** Turns an incident report into plain, bounded data for the browser. */
 import type { LogIncident } from '../serverlog/diagnosis/diagnose.ts';
 import type { Finding } from '../serverlog/diagnosis/finding.ts';
-import { listIncidents, type IncidentLine } from '../serverlog/incident-lines.ts';
+import { describeWorstIncident, listIncidents, type IncidentLine } from '../serverlog/incident-lines.ts';
 import type { ServerState } from '../serverlog/log-patterns.ts';
 import { formatReportAsMarkdown } from '../serverlog/markdown.ts';
 import { formatLogEvent, explainMissingRootCause, describeLeaderOverlap, type IncidentReport } from '../serverlog/report.ts';
@@ -82,10 +82,16 @@ function detailsOf(
   );
   const first = Math.max(0, Math.min(focus - eventsMax / 2, events.length - eventsMax));
   const overlaps = report.twoLeaders.filter((span) => isWithin(span, window));
+  // With several incidents, their list gives each one's length.
+  const length = report.incidents.length === 1 ? describeWorstIncident(report) : null;
+  const sentences = [rootCause?.summary ?? explainMissingRootCause(report), length, describeLeaderOverlap(report, incident)];
   return {
     rootCause,
     window,
-    summary: [rootCause?.summary ?? explainMissingRootCause(report), describeLeaderOverlap(report, incident) ?? ''].join(' ').trim(),
+    summary: sentences
+      .filter((sentence) => sentence !== null)
+      .join(' ')
+      .trim(),
     lanes: servers
       .filter(({ periods }) => periods.length > 0)
       .slice(0, LANES_MAX)

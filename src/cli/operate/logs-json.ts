@@ -1,7 +1,7 @@
 /** The output of `zablab logs --json`, and its schema. */
 import { z } from 'zod';
 import { knownBugInRelease, type Finding } from '../../serverlog/diagnosis/finding.ts';
-import { OUTAGE_ENDS, OUTAGE_KINDS, type Outage } from '../../serverlog/diagnosis/outages.ts';
+import { LENGTH_BOUNDS, lengthBound, OUTAGE_ENDS, OUTAGE_KINDS, type Outage } from '../../serverlog/diagnosis/outages.ts';
 import { adviceForEvent, shortExceptionText, type IncidentReport } from '../../serverlog/report.ts';
 import { RULE_WEIGHTS } from '../../serverlog/rules/rule.ts';
 import type { LogEvent, LogQuote } from '../../serverlog/source.ts';
@@ -32,8 +32,10 @@ const outage = z.strictObject({
   server: z.string().nullable(),
   from: z.string(),
   end: z.enum(OUTAGE_ENDS),
-  /** A lower bound if the outage is still open. Null if its end is unknown. */
+  /** Null if the logs give no length. */
   durationMs: z.number().nullable(),
+  /** Whether `durationMs` is the length or only a bound on it. */
+  durationIs: z.enum(LENGTH_BOUNDS),
 });
 
 export const logsJson = z.strictObject({
@@ -155,8 +157,10 @@ function reportJsonWithoutEvents({
   };
 }
 
-function outageJson({ kind, server, fromMs, toMs, end }: Outage): z.infer<typeof outage> {
-  return { kind, server, from: isoOf(fromMs), end, durationMs: end === 'unknown' ? null : toMs - fromMs };
+function outageJson(measured: Outage): z.infer<typeof outage> {
+  const { kind, server, fromMs, toMs, end } = measured;
+  const durationMs = end === 'unknown' && toMs === fromMs ? null : toMs - fromMs;
+  return { kind, server, from: isoOf(fromMs), end, durationMs, durationIs: lengthBound(measured) };
 }
 
 function findingJson({ id, weight, title, summary, count, evidence, steps, scenario, bug }: Finding): z.infer<typeof finding> {

@@ -1,5 +1,5 @@
 /** Finds followers and clients that are gone for good. */
-import type { LoggedFact } from '../facts.ts';
+import { isContactWith, type LoggedFact } from '../facts.ts';
 import { between, formatLogSecond, periodAt, serversEndMs, type LoggedServer, type LogTimeline } from '../timeline.ts';
 import type { Fault } from './episodes.ts';
 import { roughDurationText, type Finding } from './finding.ts';
@@ -42,7 +42,7 @@ export function findClientExits(servers: readonly LoggedServer[], faults: readon
 
 /** Whether the server logs anything after this time, or another one hears from it. */
 export function isSeenAfter(name: string, afterMs: number, servers: readonly LoggedServer[]): boolean {
-  const isContact = ({ shows, about, atMs }: LoggedFact): boolean => atMs > afterMs && about === name && shows !== 'loses';
+  const isContact = (fact: LoggedFact): boolean => fact.atMs > afterMs && isContactWith(name, fact);
   return (
     servers.some((each) => each.name === name && each.lastMs > afterMs) ||
     servers.some(({ facts }) => facts.findLast(isContact) !== undefined)

@@ -95,9 +95,7 @@ function belongsTo({ kind, fromMs, fault }: Sign, { settledMs, outages }: OpenGr
   return kind !== 'data' && fromMs <= settledMs + graceMs + AFTERMATH_MS;
 }
 
-function settledMsOf({ kind, server, end, fromMs, toMs, loss }: Sign): number {
-  // A frozen server tells its side of the story only once it resumes.
-  const resumesMs = loss?.finding.silence?.toMs ?? (server === null && end === 'recovered' ? toMs : fromMs);
+function settledMsOf({ kind, end, fromMs, toMs, resumesMs = fromMs }: Sign): number {
   if (kind === 'leader') return end === 'open' ? Infinity : Math.max(toMs, Math.min(resumesMs, toMs + TRANSIENT_MS_MAX));
   return Math.min(resumesMs, fromMs + TRANSIENT_MS_MAX);
 }

@@ -103,7 +103,9 @@ function withLostQuorum(finding: Finding, { leader, atMs, untilMs }: LeaderLoss,
 
   const wasMissed = (name: string): boolean =>
     timeline.servers.some(({ facts }) => {
-      const latest = between(facts, (fact) => fact.atMs, -Infinity, atMs - ELECTION_START_MS).findLast(({ about }) => about === name);
+      const latest = between(facts, (fact) => fact.atMs, -Infinity, atMs - ELECTION_START_MS).findLast(
+        ({ about, shows }) => about === name && shows !== 'dismisses',
+      );
       return latest?.shows === 'loses';
     });
   const names = joinWithAnd(down.map(({ name }) => name));
@@ -121,8 +123,8 @@ function withLostQuorum(finding: Finding, { leader, atMs, untilMs }: LeaderLoss,
 }
 
 /** The settings of the first server whose log gives its sync limit. */
-function limitSettings(leader: LoggedServer, servers: readonly LoggedServer[]): ReadonlyMap<string, number> {
-  const all = [leader, ...servers].flatMap(({ sources }) => sources.map((source) => source.settings));
+export function limitSettings(preferred: LoggedServer, servers: readonly LoggedServer[]): ReadonlyMap<string, number> {
+  const all = [preferred, ...servers].flatMap(({ sources }) => sources.map((source) => source.settings));
   return all.find((each) => syncLimitMs(each) !== null) ?? new Map();
 }
 

@@ -72,14 +72,16 @@ export function findLostMajority(
   };
 }
 
-/** Returns the entries in which the server gives up waiting for its leader or a follower at about this time. */
+/** Whether a server gives up waiting for its leader or a follower. */
+export function isTimeout({ match: { rule } }: Fault): boolean {
+  return rule.id === 'follower-silent' || rule.id === 'leader-silent';
+}
+
+/** Returns the server's timeouts at about this time. */
 export function timeoutsAround(server: LoggedServer, atMs: number, faults: readonly Fault[]): Fault[] {
   return faults.filter(
     (fault) =>
-      fault.server === server &&
-      (fault.match.rule.id === 'follower-silent' || fault.match.rule.id === 'leader-silent') &&
-      fault.firstMs - ELECTION_START_MS < atMs &&
-      atMs < fault.lastMs + ELECTION_START_MS,
+      fault.server === server && isTimeout(fault) && fault.firstMs - ELECTION_START_MS < atMs && atMs < fault.lastMs + ELECTION_START_MS,
   );
 }
 

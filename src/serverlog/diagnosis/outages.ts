@@ -1,20 +1,23 @@
 /** Measures the outages in the logs: what was out, from when, and for how long. It doesn't ask why. */
+import type { LoggedFact } from '../facts.ts';
 import type { LoggedFactKind } from '../log-patterns.ts';
 import type { RuleMatch } from '../rules/match.ts';
 import type { TimeSpan } from '../source.ts';
+import { syncLimitMs } from '../states.ts';
 import { between, firstAfter, periodAt, serversEndMs, type LoggedServer, type LogTimeline } from '../timeline.ts';
 import { findLeaderTerms } from '../two-leaders.ts';
 import { keepsServerDown, takesServerOut } from './causes.ts';
 import { ABSENCE_MS_MIN, findDepartures, isSeenAfter } from './departures.ts';
 import { logsInfo, recoveryMs, TRANSIENT_MS_MAX, type Fault } from './episodes.ts';
 import type { Finding } from './finding.ts';
-import { findLeaderLosses, type DiagnosedLoss, type Onset } from './leader-loss.ts';
-import { findLostMajority, refusedUntilMs, timeoutsAround } from './majority.ts';
+import { findLeaderLosses, limitSettings, type DiagnosedLoss, type Onset } from './leader-loss.ts';
+import { findLostMajority, isTimeout, refusedUntilMs, timeoutsAround } from './majority.ts';
 import { ELECTION_START_MS, EXIT_MS, findRestarts, type DiagnosedRestart } from './stops.ts';
 
 export const OUTAGE_KINDS = ['data', 'leader', 'server', 'session'] as const;
 /** An outage lasts at least until `toMs`. If it's `open`, the logs end during it, and if its end is `unknown`, they don't show a recovery. */
 export const OUTAGE_ENDS = ['recovered', 'open', 'unknown'] as const;
+export const LENGTH_BOUNDS = ['exact', 'at least', 'at most'] as const;
 
 export interface Outage extends TimeSpan {
   readonly kind: (typeof OUTAGE_KINDS)[number];
@@ -33,10 +36,20 @@ export interface Sign extends Outage {
   readonly restart?: DiagnosedRestart;
   readonly departure?: Finding;
   readonly majority?: Finding;
+  /** When a server that was frozen can tell its side of the story. */
+  readonly resumesMs?: number | undefined;
 }
 
 type TimesByServer = ReadonlyMap<LoggedServer, readonly number[]>;
+/** When each leader's followers came and went. */
+type LearnerFacts = ReadonlyMap<LoggedServer, readonly LoggedFact[]>;
 type Extent = Pick<Outage, 'fromMs' | 'toMs' | 'end'>;
+
+/** How the outage's true length compares with its span. */
+export function lengthBound({ end, began }: Outage): (typeof LENGTH_BOUNDS)[number] {
+  if (end !== 'recovered' || began === 'earlier') return 'at least';
+  return began === 'later' ? 'at most' : 'exact';
+}
 
 /** Returns the signs in the order in which they begin. Several may show the same outage. */
 export function findOutages(timeline: LogTimeline, faults: readonly Fault[]): Sign[] {
@@ -59,15 +72,19 @@ export function findOutages(timeline: LogTimeline, faults: readonly Fault[]): Si
     return { kind: 'server', server: leader.name, ...extent(atMs, nextTime(rejoins.get(leader), atMs), isGone ? endMs : null) };
   });
   const restarts = findRestarts(timeline).flatMap((restart) => restartSigns(restart, servers, gaps, faults, rejoins));
-  const arrivals = new Map(servers.map((server) => [server, factTimes(server, ['follower'])]));
+  const learners = new Map(servers.map((server) => [server, factsOf(server, ['follower', 'dismisses'])]));
   const reported = faults.flatMap((fault) =>
-    fault.match.rule.ends === 'following' ? [{ ...partingOutage(fault, rejoins, arrivals), fault }] : faultSigns(fault, endMs),
+    fault.match.rule.ends === 'following' ? [partingSign(fault, servers, rejoins, learners)] : faultSigns(fault, endMs),
   );
   return [...gaps, ...departures, ...oldLeaders, ...restarts, ...reported].sort((a, b) => a.fromMs - b.fromMs);
 }
 
-function factTimes({ facts }: LoggedServer, kinds: readonly LoggedFactKind[]): number[] {
-  return facts.filter(({ shows }) => kinds.includes(shows)).map(({ atMs }) => atMs);
+function factsOf({ facts }: LoggedServer, kinds: readonly LoggedFactKind[]): LoggedFact[] {
+  return facts.filter(({ shows }) => kinds.includes(shows));
+}
+
+function factTimes(server: LoggedServer, kinds: readonly LoggedFactKind[]): number[] {
+  return factsOf(server, kinds).map(({ atMs }) => atMs);
 }
 
 /** When the server joined a quorum. Old releases don't log that, but no server keeps a role for long without one. */
@@ -141,7 +158,10 @@ function leaderGaps(timeline: LogTimeline, losses: readonly DiagnosedLoss[], fau
   };
   const elections = [...starts].flatMap(([server, times]) => times.flatMap((atMs) => electionGaps(server, atMs)));
 
-  const lost = losses.map((loss): Sign => ({ ...gapAt(loss.atMs, loss.witness), fromMs: loss.sinceMs, began: loss.began, loss }));
+  const lost = losses.map((loss): Sign => {
+    const { atMs, witness, sinceMs, began, finding } = loss;
+    return { ...gapAt(atMs, witness), fromMs: sinceMs, began, resumesMs: finding.silence?.toMs, loss };
+  });
   return [...lost, ...stepDowns, ...elections].sort((a, b) => a.fromMs - b.fromMs);
 }
 
@@ -212,13 +232,27 @@ function peerOf({ rule, groups }: RuleMatch): string | null {
   return rule.canPass === true && groups['sid'] !== undefined ? `s${groups['sid']}` : null;
 }
 
-/** A leader doesn't name the follower that it loses, so that outage lasts until any follower connects to it. */
-function partingOutage({ server, match, firstMs }: Fault, rejoins: TimesByServer, arrivals: TimesByServer): Outage {
-  if (match.rule.id.startsWith('leader-')) return ownOutage(server, firstMs, rejoins);
+/** The outage of the follower that parts from its leader, as either of them reports it. */
+function partingSign(fault: Fault, servers: readonly LoggedServer[], rejoins: TimesByServer, learners: LearnerFacts): Sign {
+  const { server, match, firstMs } = fault;
+  const own = match.rule.id.startsWith('leader-') ? ownOutage(server, firstMs, rejoins) : dismissalSign(fault, learners);
+  if (!isTimeout(fault)) return { ...own, fault };
 
+  // Whoever gives up waiting has heard nothing for a whole timeout.
+  const limitMs = syncLimitMs(limitSettings(server, servers));
+  const onset = limitMs === null ? { began: 'earlier' as const } : { fromMs: firstMs - limitMs };
+  return { resumesMs: firstMs, ...own, ...onset, fault };
+}
+
+/** It lasts until the follower connects again. If the leader doesn't say which one it dropped, any follower counts. */
+function dismissalSign({ server, firstMs }: Fault, learners: LearnerFacts): Sign {
   const term = periodAt(server, firstMs);
+  const later = between(learners.get(server) ?? [], ({ atMs }) => atMs, firstMs, term?.toMs ?? firstMs);
+  const dismissed = between(later, ({ atMs }) => atMs, firstMs, firstMs + EXIT_MS).filter(({ shows }) => shows === 'dismisses');
+  const name = dismissed.length === 1 ? (dismissed[0]?.about ?? null) : null;
+  const arrival = later.find(({ shows, about, atMs }) => shows === 'follower' && atMs > firstMs && about === (name ?? about));
+
   const keepsLeading = term?.state === 'leading' && term.toMs >= server.lastMs && term.toMs - firstMs >= ABSENCE_MS_MIN;
-  const arrivalMs = nextTime(arrivals.get(server), firstMs);
-  const returnMs = arrivalMs <= (term?.toMs ?? firstMs) ? arrivalMs : Infinity;
-  return { kind: 'server', server: null, ...extent(firstMs, returnMs, keepsLeading && logsInfo(server) ? server.lastMs : null) };
+  const span = extent(firstMs, arrival?.atMs ?? Infinity, keepsLeading && logsInfo(server) ? server.lastMs : null);
+  return { kind: 'server', server: name, ...span, resumesMs: arrival?.atMs ?? firstMs };
 }

@@ -1,4 +1,5 @@
 /** Finds servers whose process ended. A process that's killed logs nothing, so only its next start, or its closed port, shows that. */
+import { isContactWith } from '../facts.ts';
 import type { LogEvent, TimeSpan } from '../source.ts';
 import {
   between,
@@ -122,7 +123,7 @@ function lastDisconnectMs({ name }: LoggedServer, { fromMs, toMs }: TimeSpan, { 
   if (broken === undefined) return null;
 
   const later = servers.flatMap(({ facts }) => between(facts, ({ atMs }) => atMs, broken.atMs, toMs));
-  return later.some(({ about, shows }) => about === name && shows !== 'loses') ? null : broken.atMs;
+  return later.some((fact) => isContactWith(name, fact)) ? null : broken.atMs;
 }
 
 function restartEvidence(name: string, { fromMs, toMs }: TimeSpan, events: readonly LogEvent[]): Evidence[] {

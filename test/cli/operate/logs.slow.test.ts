@@ -48,7 +48,13 @@ test('logs lists the other incidents after the worst, as text and as JSON', asyn
   expect(out.replaceAll(/\s+/g, ' ')).toMatch(/worst of 7 incidents\. At 10:05:31, .* for 49\.4 s\..* Other incidents - 10:10:23: /);
 
   const { incidents, rootCause, findings } = logsJson.parse(JSON.parse((await zablab(['logs', '-', '--json'], { stdin })).out));
-  expect(incidents[0]?.outages[0]).toMatchObject({ kind: 'leader', server: null, end: 'recovered', durationMs: 49_362 });
+  expect(incidents[0]?.outages[0]).toMatchObject({
+    kind: 'leader',
+    server: null,
+    end: 'recovered',
+    durationMs: 49_362,
+    durationIs: 'exact',
+  });
   expect([incidents.length, incidents[0]?.cause, findings[0]?.id]).toEqual([7, rootCause, 'leader-stopped']);
 });
 
