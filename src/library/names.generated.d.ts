@@ -136,13 +136,13 @@ export type NoteType =
   | 'too-many-connections' | 'request-too-long' | 'connection-closed' | 'session-invalid' | 'session-moved' | 'request-prepared'
   | 'request-forwarded' | 'read-waits-for-write' | 'request-dropped' | 'local-session' | 'session-touched' | 'quota-exceeded'
   | 'client-state' | 'client-session' | 'client-expired' | 'client-sequence' | 'client-sequence-done' | 'client-waits'
-  | 'workload-request' | 'workload-sent' | 'client-invoked' | 'client-returned' | 'client-event' | 'client-resets-watches'
-  | 'client-watches-on' | 'client-dials' | 'client-attempt-failed' | 'client-pings' | 'client-sent' | 'node-up' | 'node-added'
-  | 'members-given' | 'disk-wiped' | 'node-down' | 'node-paused' | 'node-resumed' | 'acted' | 'calm' | 'script' | 'outside-heard'
-  | 'outside-lost' | 'said' | 'packet-dropped' | 'packet-retransmitted' | 'connection-reset' | 'program-started'
-  | 'program-requested' | 'program-reported' | 'program-logged' | 'program-failed' | 'program-warned' | 'program-asserted'
-  | 'call-sent' | 'call-received' | 'call-answered' | 'call-ended' | 'measure-began' | 'measure-ended' | 'disk-failed'
-  | (string & {});
+  | 'client-registration' | 'workload-request' | 'workload-sent' | 'client-invoked' | 'client-returned' | 'client-event'
+  | 'client-resets-watches' | 'client-watches-on' | 'client-dials' | 'client-attempt-failed' | 'client-pings' | 'client-sent'
+  | 'node-up' | 'node-added' | 'members-given' | 'disk-wiped' | 'node-down' | 'node-paused' | 'node-resumed' | 'acted' | 'calm'
+  | 'script' | 'outside-heard' | 'outside-lost' | 'said' | 'packet-dropped' | 'packet-retransmitted' | 'connection-reset'
+  | 'program-started' | 'program-requested' | 'program-reported' | 'program-logged' | 'program-failed' | 'program-warned'
+  | 'program-asserted' | 'call-sent' | 'call-received' | 'call-answered' | 'call-ended' | 'measure-began' | 'measure-ended'
+  | 'disk-failed' | (string & {});
 
 /** The type of a watch event. */
 export type WatchEventType =

@@ -120,6 +120,8 @@ export interface ScenarioClient<Name extends string = string> {
   readonly start?: 'none' | 'all' | false | true;
   /** Follows Curator's rule: gives up its session after one timeout without a connection, and then opens a new one. */
   readonly curator?: boolean;
+  /** Ephemeral znode that the client creates in each session, along with its parents, such as /online/$client. */
+  readonly registers?: string;
   /** Longest reply in bytes. Default: 1048575 (4 MB before 3.6), or the value under `ensemble` if that is higher. */
   readonly 'jute.maxbuffer'?: number | string;
   /** The program's export that this client runs, at every start of its process. */

@@ -1,7 +1,9 @@
 /** Collects the paths that a script creates, so that a misspelled path is reported before the run. */
 import type { Submission } from '../zookeeper/client/items.ts';
 import { isSequence } from '../zookeeper/client/sequence.ts';
+import { withClientName } from '../zookeeper/client/workload.ts';
 import type { Operation } from '../zookeeper/server/protocol.ts';
+import { ancestorsOf } from '../zookeeper/server/tree/path.ts';
 import type { ScenarioDocument } from './document.ts';
 import type { ScriptLine } from './parse-scenario.ts';
 import { isPathPattern } from '../actions/path-pattern.ts';
@@ -16,6 +18,12 @@ export function createdPaths(lines: readonly ScriptLine[]): string[] {
   return [...new Set(listCreations(lines).map(({ path, isSequential }) => (isSequential ? `${path}*` : path)))];
 }
 
+/** Lists the paths that the lines create, and those that clients create when they register. */
+export function scenarioPaths({ clients = [] }: ScenarioDocument, lines: readonly ScriptLine[]): string[] {
+  const registered = clients.flatMap(({ name, registers }) => (registers === undefined ? [] : withClientName(registers, name)));
+  return [...new Set([...createdPaths(lines), ...registered.flatMap((path) => [...ancestorsOf(path), path])])];
+}
+
 /** Lists the created paths that only look like patterns, such as Kafka's /kafka-acl/Topic/*. */
 export function literalPaths(lines: readonly ScriptLine[]): string[] {
   return listCreations(lines).flatMap(({ path, isSequential }) => (!isSequential && isPathPattern(path) ? path : []));
@@ -26,7 +34,7 @@ export function pathNamesIn(lines: readonly ScriptLine[]): string[] {
   return [...new Set(lines.flatMap(({ verb, as }) => (verb === 'operation' && as !== undefined ? as : [])))];
 }
 
-/** Whether the run starts with an empty tree, and `createdPaths` lists all that these lines add to it. */
+/** Whether the run starts with an empty tree, and `scenarioPaths` lists all that's added to it. */
 export function isTreeScripted({ ensemble }: ScenarioDocument, lines: readonly ScriptLine[]): boolean {
   const startsFromData = typeof ensemble?.servers === 'object' && ensemble.servers.some(({ data }) => data !== undefined);
   return !startsFromData && !lines.some(mayCreateAnyPath);

@@ -2,7 +2,7 @@
 import { closestMatch } from '../../base/text.ts';
 import { affirmed, parseCondition } from '../../scenario/condition.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
-import { createdPaths, isKnownPath, isTreeScripted } from '../../scenario/paths.ts';
+import { isKnownPath, isTreeScripted, scenarioPaths } from '../../scenario/paths.ts';
 import { runsPrograms } from '../../scenario/programs/client-programs.ts';
 import { listWrittenConditions } from './misread-values.ts';
 import type { RunWarning } from './warning.ts';
@@ -29,7 +29,7 @@ function nearPathWarnings(scenario: Scenario): RunWarning[] {
   const { document, lines } = scenario;
   if (runsPrograms(document) || !isTreeScripted(document, lines)) return [];
 
-  const created = createdPaths(lines);
+  const created = scenarioPaths(document, lines);
   return listWrittenConditions(scenario).flatMap(({ text, place }) => {
     const path = findUncheckedPath(text);
     if (path === null || path.length < LENGTH_MIN || path.includes('$') || isKnownPath(path, created)) return [];

@@ -17,6 +17,7 @@ const OPTIONAL_FIELDS: Readonly<Record<OptionalField, true>> = {
   'acted isProlonging': true,
   'acted packets': true,
   'acted sparesLinks': true,
+  'client-registration error': true,
   'client-state reply': true,
   'epoch-acked quorum': true,
   'handler-closed limit': true,

@@ -75,6 +75,7 @@ const KEY_NOTE_TYPES: ReadonlySet<EventNote['type']> = new Set<EventNote['type']
   'client-sequence',
   'client-sequence-done',
   'client-waits',
+  'client-registration',
   'client-invoked',
   'client-returned',
   'client-event',

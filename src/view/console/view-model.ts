@@ -3,6 +3,7 @@ import { formatCommand, isClientOperation } from '../../zookeeper/client/zkcli-p
 import { statRows, formatResult, type StatRows } from '../../zookeeper/client/zkcli-result.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { EventNote } from '../../actions/note.ts';
+import { isRegistrationCall } from '../../zookeeper/client/registration.ts';
 import { isWorkloadCall } from '../../zookeeper/client/workload.ts';
 import { clientView } from '../../ensemble/views.ts';
 import type { Operation } from '../../zookeeper/server/protocol.ts';
@@ -50,7 +51,7 @@ export function consoleViewModel(ensemble: Ensemble, eventLog: EventLog, node: n
     const entry = eventLog.entries[i];
     if (entry?.node !== node) continue;
     for (const note of entry.notes) {
-      if ('call' in note && isWorkloadCall(note.call)) continue;
+      if ('call' in note && (isWorkloadCall(note.call) || isRegistrationCall(note.call))) continue;
       const made = entryOf(note, names, 'call' in note && withStat.has(note.call));
       if (made === null) continue;
       const call = 'call' in note ? note.call : -1;

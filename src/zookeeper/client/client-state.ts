@@ -8,6 +8,7 @@ import { NO_SESSION, type Operation } from '../server/protocol.ts';
 import type { ClientConfig } from './context.ts';
 import type { ClientStateName, WatchTable } from './note.ts';
 import type { ReceivedEvents } from './received-events.ts';
+import type { Registration } from './registration.ts';
 import { SEARCH_INTERVAL_MIN_MS } from './search-interval.ts';
 import type { RunningSequence } from './sequence.ts';
 import type { Workload } from './workload.ts';
@@ -100,6 +101,8 @@ export interface ClientState {
   received: ReceivedEvents;
   /** What the application's program has reported. It outlasts its sessions. The array is replaced, never modified. */
   report: readonly (readonly [name: string, value: string])[];
+  /** Only a client that `registers` has it. */
+  registration?: Registration;
 }
 
 export interface Held {
@@ -109,8 +112,8 @@ export interface Held {
 
 function copyClient(part: ClientState): ClientState {
   const { data, exist, child, persistent, recursive } = part.watches;
-  const { hosts } = part;
-  return {
+  const { hosts, registration } = part;
+  const copy: ClientState = {
     state: part.state,
     closing: part.closing,
     isLost: part.isLost,
@@ -150,6 +153,8 @@ function copyClient(part: ClientState): ClientState {
     received: copyTable(part.received),
     report: part.report,
   };
+  if (registration !== undefined) copy.registration = registration;
+  return copy;
 }
 
 /** Memory of a client. The hash omits times, and also link ids and connection numbers, which serve only to distinguish connections. */

@@ -27,6 +27,8 @@ export interface ClientConfig {
   readonly canBeReadOnly: boolean;
   /** Whether the client gives up its session one timeout after it loses its connection, and opens a new one, as Curator does. */
   readonly followsCurator: boolean;
+  /** The ephemeral znode that the client creates in each session; null for none. */
+  readonly registers: string | null;
   readonly lacks: MissingCorrections;
   /** The client's IP address, which other clients may share; null gives it a unique one. */
   readonly address: string | null;
@@ -44,6 +46,7 @@ export function makeClientConfig(name: string, servers: readonly number[], optio
     keepsRateAfterFailure: true,
     canBeReadOnly: false,
     followsCurator: false,
+    registers: null,
     lacks: NONE_MISSING,
     address: null,
     ...options,

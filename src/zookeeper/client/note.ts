@@ -2,6 +2,7 @@
 import type { Zxid } from '../../base/zxid.ts';
 import type { ErrorCode, Operation, Result, WatchEventType } from '../server/protocol.ts';
 import type { SequenceOperation } from './items.ts';
+import type { RegistrationOutcome } from './registration.ts';
 import type { OutputLine } from './sequence.ts';
 
 /** ZooKeeper.States without those for SASL. CONNECTEDREADONLY is represented as CONNECTED with the reason `established-read-only`. */
@@ -78,6 +79,8 @@ export type ClientFact =
     }
   /** A recipe waits for an event on `path`. `before` is the node that precedes its own in the order. */
   | { readonly type: 'client-waits'; readonly call: number; readonly path: string; readonly before: string }
+  /** What came of the client's attempt to create the znode that it `registers`. */
+  | ({ readonly type: 'client-registration'; readonly path: string } & RegistrationOutcome)
   /** A workload submits a call, `lateUs` after it was due. */
   | {
       readonly type: 'workload-request';

@@ -55,6 +55,11 @@ export function usesCounter(command: string): boolean {
   return COUNTER.test(command);
 }
 
+/** Replaces `$client`, and leaves `$n` as it is. */
+export function withClientName(text: string, client: string): string {
+  return text.replace(VARIABLE, (whole, bare, braced) => ((bare ?? braced) === 'n' ? whole : client));
+}
+
 /** Parses a command for the client's nth pass through its commands. Throws CommandError. */
 export function workloadOperation(command: string, client: string, n: number, size: number): Submission {
   const { operation } = parseCommand(command.replace(VARIABLE, (_, bare, braced) => ((bare ?? braced) === 'n' ? String(n) : client)));

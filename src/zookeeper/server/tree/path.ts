@@ -18,6 +18,12 @@ export function parentPath(path: string): string {
   return parentOf(path) || '/';
 }
 
+/** The znodes above a valid path, from the top down, without the root. */
+export function ancestorsOf(path: string): string[] {
+  const parent = parentPath(path);
+  return parent === '/' ? [] : [...ancestorsOf(parent), parent];
+}
+
 export function childPath(parent: string, name: string): string {
   return parent === '/' ? `/${name}` : `${parent}/${name}`;
 }
