@@ -9,6 +9,7 @@ import type { EnsembleSpec } from '../ensemble/spec.ts';
 import type { ResourceLeak } from './causes/leaks.ts';
 import type { Znode } from '../zookeeper/server/tree/znode.ts';
 import type { ZabContext } from '../zookeeper/zab/context.ts';
+import type { RecoveredHistory } from './durable-recovery.ts';
 import type { ElectionView } from './causes/election-rules.ts';
 
 export type NoteType = EventNote['type'];
@@ -84,6 +85,8 @@ export interface WorldReader {
   readonly lastLogged: (node: number) => Zxid;
   /** The latest zxid that would survive a power loss, from the server's log or its snapshots' file names; 0 for none. */
   readonly lastDurable: (node: number) => Zxid;
+  /** What the server would load after a power loss; null if it would refuse to start. */
+  readonly recoverDurable: (node: number) => RecoveredHistory | null;
   /** The lower of the epochs in the server's two epoch files; -1 if either file is missing. */
   readonly durableEpoch: (node: number) => number;
   readonly election: (node: number) => ElectionView;

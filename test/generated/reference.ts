@@ -21,6 +21,7 @@ I-PREM reports a dangerous state before further faults have turned it into harm.
 * A server has saved a configuration before it logs that reconfiguration, or any later write.
 * Whatever a leader would send from its log on disk is the committed history.
 * A truncation removes no write whose ack still counts, and leaves the last committed write on a quorum of disks.
+* When a learner acks NEWLEADER, its fsynced files alone rebuild the history that it acks. This needs forceSync, and every fix for storage and synchronization.
 
 It isn't checked with real clients or imported data, or once a disk has lost data or the members were edited by hand.`;
 

@@ -50,3 +50,30 @@ test('a disk that loses fsynced data excuses a false premise', () => {
     findBrokenPremise(`${text.replace('  - add: s4', '  - disk: { server: s1, lying: true }\n$&')}traceVersion: 0.12.0`),
   ).toBeUndefined();
 });
+
+const LAST_CRASHES = { 'trunc-forgets-fsync': '  - power-loss: s1\n', 'purge-meets-snap': '  - kill: s1, s3\n' };
+
+/** Returns the scenario without its last crashes, which turn the false premise into harm. */
+function readUntilCrashes(name: keyof typeof LAST_CRASHES): string {
+  const text = read(`test/zookeeper/zab/unsaved-history/${name}.yaml`);
+  return `${text.slice(0, text.lastIndexOf(LAST_CRASHES[name]))}traceVersion: 0.13.0\n`;
+}
+
+test.for(['trunc-forgets-fsync', 'purge-meets-snap'] as const)('as 0.13.0 ran %s, a learner acks an unsaved history', (name) => {
+  expect(findBrokenPremise(readUntilCrashes(name))).toBe('unsaved-history');
+});
+
+test.for([
+  ['mutations: reconfig-unasked', 'unsaved-history'],
+  ['mutations: recovered-log-not-fsynced', undefined],
+  ['mutations: ZOOKEEPER-4643', undefined],
+  ['mutations: ZOOKEEPER-1090', undefined],
+  ['ensemble: { forceSync: false }', undefined],
+])('with %s, that ack of an unsaved history is reported as %s', ([line, kind]) => {
+  expect(findBrokenPremise(`${readUntilCrashes('trunc-forgets-fsync')}${line}`)).toBe(kind);
+});
+
+test('an ack of NEWLEADER promises nothing if fsync lies', () => {
+  const script = "[{ until: all serving }, { kill: s1 }, { alice: 'create /a' }, { start: s1 }, { until: all serving }]";
+  expect(findBrokenPremise(`name: lying\nmutations: fsync-lies\nclients: [alice]\nscript: ${script}`)).toBeUndefined();
+});

@@ -213,6 +213,7 @@ const LABELS_BY_INVARIANT: { readonly [Id in PropertyId]: (violation: ViolationF
       'unproven-log': "A leader trusts a log that isn't the committed history",
       'cut-committed': 'A truncation left a committed write without a quorum',
       'cut-acked': 'A server truncated a write whose ack still counts',
+      'unsaved-history': "A learner acked a history that isn't on its disk",
     }[kind],
     zxids: [operands.zxid],
     node: 'unsafe state',

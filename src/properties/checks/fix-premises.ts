@@ -12,6 +12,9 @@ import type { NameLookup } from '../../ensemble/names.ts';
 import { formsQuorum } from '../../spec/quorum.ts';
 import type { ZabContext } from '../../zookeeper/zab/context.ts';
 import type { ZabDecisions } from '../../zookeeper/zab/decisions.ts';
+import { FIXED_BROADCAST } from '../../zookeeper/zab/decisions/broadcast.ts';
+import { FIXED_STORAGE } from '../../zookeeper/zab/decisions/storage.ts';
+import { FIXED_SYNC } from '../../zookeeper/zab/decisions/sync.ts';
 import { CONFIG_FILES, currentConfig, lastSeenConfig, nextConfig, readConfigFile } from '../../zookeeper/zab/quorum-config.ts';
 import type { QuorumVerifier } from '../../zookeeper/zab/quorum-verifier.ts';
 import { sealedSnapshots } from '../../zookeeper/zab/snapshot-file.ts';
@@ -19,21 +22,39 @@ import { oldestInMemory, readLogForSync } from '../../zookeeper/zab/sync-followe
 import { hasRecord } from '../../zookeeper/zab/txn-log.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOrigin, WorldReader } from '../fact.ts';
-import { countCommittedUpTo } from '../ghost/applied-history.ts';
+import {
+  absorbCommittedTail,
+  appendAppliedTxn,
+  copyAppliedHistory,
+  countCommittedUpTo,
+  isSameHistory,
+  lastAppliedZxid,
+} from '../ghost/applied-history.ts';
 import { itemAt } from '../ghost/chunked-list.ts';
 import type { GhostState } from '../ghost/ghost.ts';
+import { snapshotHistory } from '../ghost/update.ts';
 import { defineInvariant } from '../property.ts';
 
-/** For each kind of violation, the decision that's false while the fix is on. */
+/** For each kind of violation, whether a server has the fix that relies on its premise. */
 const FIXES = {
-  'uninformed-quorum': 'nonVoterRejectsShorterLog',
-  'skipped-config': 'skipsPendingConfig',
-  'forgotten-config': 'skipsPendingConfig',
-  'unsaved-config': 'votesWithUnsavedConfig',
-  'unproven-log': 'readsLogAcrossHoles',
-  'cut-committed': 'cutsWhatWasAcked',
-  'cut-acked': 'cutsWhatWasAcked',
-} as const satisfies Record<string, keyof ZabDecisions>;
+  'uninformed-quorum': (zab) => !zab.nonVoterRejectsShorterLog,
+  'skipped-config': (zab) => !zab.skipsPendingConfig,
+  'forgotten-config': (zab) => !zab.skipsPendingConfig,
+  'unsaved-config': (zab) => !zab.votesWithUnsavedConfig,
+  'unproven-log': (zab) => !zab.readsLogAcrossHoles,
+  'cut-committed': (zab) => !zab.cutsWhatWasAcked,
+  'cut-acked': (zab) => !zab.cutsWhatWasAcked,
+  'unsaved-history': savesAckedHistory,
+} as const satisfies Record<string, (zab: ZabDecisions) => boolean>;
+
+/** No single fix puts a learner's history on its disk. It takes the rules for storage, for synchronization, and for flushing the log. */
+const SAVING_RULES: Partial<ZabDecisions> = {
+  ...FIXED_STORAGE,
+  ...FIXED_SYNC,
+  flushPlan: FIXED_BROADCAST.flushPlan,
+  learnerShutdownPlan: FIXED_BROADCAST.learnerShutdownPlan,
+  leaderShutdownPlan: FIXED_BROADCAST.leaderShutdownPlan,
+};
 
 interface BrokenPremise {
   readonly kind: keyof typeof FIXES;
@@ -75,6 +96,7 @@ export const fixPremisesInvariant = defineInvariant({
     'config-seen',
     'committed',
     'established',
+    'learner-acked-newleader',
     'logged',
     'serving',
     'truncated',
@@ -96,7 +118,7 @@ function checkNote({ ghost, counts }: CheckState, note: EventNote, { node }: Not
   if (broken === null) return null;
 
   // Reading a decision counts as consulting it, so that's left until it matters.
-  const hasFix = ghost.servers.every((each) => each === undefined || !reader.contextOf(each.node).decide.zab[FIXES[broken.kind]]);
+  const hasFix = ghost.servers.every((each) => each === undefined || FIXES[broken.kind](reader.contextOf(each.node).decide.zab));
   return hasFix ? { property: 'I-PREM', kind: broken.kind, operands: { sid: server.sid, zxid: broken.zxid } } : null;
 }
 
@@ -112,6 +134,8 @@ function findBrokenPremise(subject: Subject, note: EventNote, memory: Memory): B
       return checkOldQuorum(subject, reader.newLeaderAcks(ctx.node), memory);
     case 'config-seen':
       return checkPendingConfig(ctx, note.version);
+    case 'learner-acked-newleader':
+      return checkAckedHistory(subject);
     case 'logged':
       return checkSavedConfig(ctx, note.zxid);
     case 'serving':
@@ -189,6 +213,34 @@ function checkLastCommit({ ghost, reader, ctx }: Subject, { oldVoters }: Memory)
   return isSafe || holders.includes(ctx.config.sid) ? null : { kind: 'cut-committed', zxid };
 }
 
+/** When a learner acks NEWLEADER, its durable files alone must rebuild the history that it acks. */
+function checkAckedHistory({ ghost, reader, ctx }: Subject): BrokenPremise | null {
+  const server = ghost.servers[ctx.node];
+  const isReal = reader.spec.servers[ctx.node]?.isReal === true;
+  if (server === undefined || isReal || !ctx.config.forceSync || ctx.config.lacks.has('durable-reload')) return null;
+
+  const acked = copyAppliedHistory(server.line);
+  absorbCommittedTail(acked, ghost.committed);
+  const recovered = reader.recoverDurable(ctx.node);
+  if (recovered !== null) {
+    const rebuilt = snapshotHistory(ghost, server, recovered.snapshot);
+    for (const txn of recovered.replayed) appendAppliedTxn(rebuilt, txn, ghost.committed);
+    if (isSameHistory(rebuilt, acked)) return null;
+  }
+
+  // These bugs break the promises of a disk, or of a snapshot's name.
+  const { kernel, server: rules } = reader.spec.decisions;
+  if (!kernel.fsyncIsDurable || rules.advancesZxidBeforeApply || rules.multiAdvancesZxidPerSubop) return null;
+  return { kind: 'unsaved-history', zxid: lastAppliedZxid(acked, ghost.committed) };
+}
+
+/** Tools wrap the rules that are functions, so those are compared by their answers. */
+function savesAckedHistory(zab: ZabDecisions): boolean {
+  const names = Object.keys(SAVING_RULES) as (keyof ZabDecisions)[];
+  const hasValues = names.every((name) => typeof zab[name] === 'function' || String(zab[name]) === String(SAVING_RULES[name]));
+  return hasValues && zab.truncationKeeps(1) === 1 && zab.needsSnapshotAfter('SNAP') && zab.needsSnapshotAfter('TRUNC');
+}
+
 function sentence({ kind, operands }: Finding, w: NameLookup): string {
   const server = w.server(operands.sid);
   const zxid = w.zxid(operands.zxid);
@@ -200,5 +252,6 @@ function sentence({ kind, operands }: Finding, w: NameLookup): string {
     'unproven-log': `${server} trusts its log on disk to synchronize learners, but that log departs from the committed history at ${zxid}`,
     'cut-committed': `after ${server} truncated its log, committed transaction ${zxid} was no longer on a quorum of disks`,
     'cut-acked': `${server} truncated ${zxid} although its leader still counted its ack`,
+    'unsaved-history': `${server} acked NEWLEADER with a history through ${zxid}, but wouldn't recover that history after a power loss`,
   }[kind];
 }

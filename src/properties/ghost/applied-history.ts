@@ -29,6 +29,11 @@ export function lastAppliedZxid(line: AppliedHistory, committed: CommittedHistor
   return txn === undefined ? 0 : txn.zxid;
 }
 
+/** Both histories must have absorbed their committed tails. */
+export function isSameHistory(a: AppliedHistory, b: AppliedHistory): boolean {
+  return a.agree === b.agree && a.tail.length === b.tail.length && a.tail.every(({ zxid }, i) => zxid === b.tail[i]?.zxid);
+}
+
 /** Moves transactions that have since been committed from the history's tail into the prefix that it shares with the committed history. */
 export function absorbCommittedTail(line: AppliedHistory, committed: CommittedHistory): void {
   if (line.tail.length === 0) return;
