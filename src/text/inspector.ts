@@ -53,6 +53,7 @@ const WAIT_CONDITION_TEXT: readonly (readonly [name: string, words: string])[] =
   ['leader', 'a quorum of followers'],
   ['zk', 'the server to start'],
   ['config-lock', 'the configuration file to be written'],
+  ['purge-lock', 'the purge of old files to finish'],
   ['empty-pool/', 'pending reads to finish'],
   ['sending-', 'its sender thread to start'],
   ['request-throttler/', 'room for one more request'],

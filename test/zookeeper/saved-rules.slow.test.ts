@@ -73,6 +73,18 @@ test.for([
   expect(play(text.replace('traceVersion: 0.12.0', '')).traceHash).not.toBe(link.hash);
 });
 
+test.for(['trunc-forgets-fsync', 'purge-meets-snap'])('the link %s from 0.13.0 still loses its write', async (name) => {
+  const { link } = (await readFragment(kept(`${name}-0.13.0.fragment`).trim()))!;
+  const text = 'text' in link.scenario ? link.scenario.text : '';
+  expect(play(text)).toEqual({ traceHash: link.hash, violated: 'I-LOSS' });
+});
+
+test.for(['trunc-forgets-fsync', 'purge-meets-snap'])('%s passes on `fixed`, and runs on a release as it did in 0.13.0', (name) => {
+  const text = readFileSync(`test/zookeeper/zab/unsaved-history/${name}.yaml`, 'utf8');
+  expect(runToEnd(openRun(parseScenario(text, name), {}))).toMatchObject({ ok: true, violation: null });
+  expect(play(`${text}preset: 3.9.5`)).toEqual(play(`${text}preset: 3.9.5\ntraceVersion: 0.13.0`));
+});
+
 const BROKEN_PREMISES = 'test/zookeeper/zab/broken-premises';
 
 /** These scripts wait for the mistake itself, which never comes. */

@@ -8,8 +8,8 @@ import { LEARNER, makeLearnerState, makeSyncThreadState, SYNC_THREAD } from './l
 
 export const QUORUM_PEER_PART = makePartKind<QuorumPeerState>('quorum-peer', {
   copy: copyPeer,
-  // `adopting` follows from the threads' states.
-  skip: ['incarnation', 'quorumVerifier', 'lastSeenQuorumVerifier', 'reconfigFlag', 'adopting'],
+  // `adopting` and `isPurging` follow from the threads' states.
+  skip: ['incarnation', 'quorumVerifier', 'lastSeenQuorumVerifier', 'reconfigFlag', 'adopting', 'isPurging'],
   essence: withMembers,
 });
 
@@ -38,6 +38,7 @@ function copyPeer(part: QuorumPeerState): QuorumPeerState {
     lastSeenQuorumVerifier: part.lastSeenQuorumVerifier,
     reconfigFlag: part.reconfigFlag,
     adopting: part.adopting,
+    isPurging: part.isPurging,
   };
 }
 
@@ -62,6 +63,7 @@ export function makeQuorumPeer(): QuorumPeerState {
     lastSeenQuorumVerifier: null,
     reconfigFlag: false,
     adopting: null,
+    isPurging: false,
   };
 }
 

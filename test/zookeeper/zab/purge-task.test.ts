@@ -45,3 +45,28 @@ test('a purge keeps the newest snapshots and every log needed to replay from the
   const [first = 0, second = 0] = logs;
   expect([first <= oldest, second > oldest]).toEqual([true, true]);
 });
+
+/** s1 has more snapshots than a purge keeps, and is stalled at the first deletion of the purge that follows its restart. */
+const STALLED_PURGE = `name: a sync during a purge
+ensemble: { snapCount: 2, purgeInterval: 1h }
+clients: [{ name: alice, servers: s3 }]
+script:
+  - until: all serving
+  - repeat: 10
+    do: [{ alice: create -s /a }, { wait: 20ms }]
+  - kill: s1
+  - start: s1
+  - until: s1 noted purged
+  - stall: { server: s1, thread: PurgeTask }
+  - wait: 2s
+  - check: s1 not serving
+`;
+
+test.for([
+  ['ends', ''],
+  ['fails', '  - disk: { server: s1, fail: delete }\n'],
+])('a sync waits until the purge that has begun %s', ([, fault]) => {
+  const text = `${STALLED_PURGE}${fault}  - unstall: { server: s1, thread: PurgeTask }\n  - until: s1 serving\n    within: 1s\n`;
+  const isOk = (source: string): boolean => runToEnd(openRun(parseScenario(source, 'purging.yaml'), {})).ok;
+  expect([isOk(text), isOk(`${text}traceVersion: 0.13.0`)]).toEqual([true, false]);
+});
