@@ -10,6 +10,7 @@ import { VERSION } from '../../base/version.ts';
 import type { Mutation } from '../../mutations/mutation.ts';
 import { measureClassicMistakes, measureFalseAlarms, measurePlantedMistakes, measureTimeGrowth } from './applications.ts';
 import type { BenchJson, FindRateJson, HuntBenchJson } from './bench-json.ts';
+import { DEFAULT_BENCH_DURATION } from './duration.ts';
 import { measureFailoverCost, measureOutages, measurePaperDeviation } from './experiments.ts';
 import { measureStates } from './explore.ts';
 import type { BenchmarkResult } from './benchmarks.ts';
@@ -136,6 +137,9 @@ export async function benchCommand(named: string | undefined, flags: BenchFlags,
     if (results !== undefined) writeBenchResults(results, mergeBenchResults(benchOf(complete), earlier));
   };
   const saveProgress = (): void => save(false);
+
+  if (part === undefined && !isQuick && flags.quiet !== true)
+    terminal.err(`This takes ${DEFAULT_BENCH_DURATION}. For rough figures sooner, add --quick.\n`);
 
   let isComplete: boolean;
   if (part === 'releases') {

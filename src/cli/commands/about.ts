@@ -1,5 +1,6 @@
 /** Defines the commands that show Zablab itself and what it contains, and their options. */
 import type { BenchFlags } from '../bench/bench.ts';
+import { DEFAULT_BENCH_DURATION } from '../bench/duration.ts';
 import type { ExitCallback } from '../io/exit-code.ts';
 import type { OutputFlags } from '../io/printer.ts';
 import type { Terminal } from '../io/terminal.ts';
@@ -71,7 +72,7 @@ export function addBench(program: ZablabCommand, terminal: Terminal, finish: Exi
     .description("measure Zablab's speed on this machine")
     .argument(
       '[part]',
-      'simulator, scale, library, experiments, gateway, applications, hunt, all-bugs, or releases (default: the first five)',
+      `simulator, scale, library, experiments, gateway, applications, hunt, all-bugs, or releases (default: the first five, which take ${DEFAULT_BENCH_DURATION})`,
     )
     .option('--quick', 'use short runs, for rough figures')
     .addOption(sharedOption('--level', "detail adds each figure's range, target, and peers"))

@@ -40,6 +40,11 @@ test('Ctrl-C stops bench and prints the results so far', async () => {
   expect(out).toContain('The benchmark was interrupted');
 });
 
+test('the help and the first line of a whole benchmark say how long it takes', async () => {
+  expect((await zablab(['bench', '--help'])).out).toMatch(/about\s+15\s+minutes/);
+  expect((await zablab(['bench'], { interruptAfter: 0 })).err).toMatch(/^This takes about 15 minutes/);
+});
+
 test('--results collects the parts of one measurement, and refuses to mix in another', async () => {
   const file = join(newFolder(), 'speed.json');
   for (const part of ['library', 'scale', 'library']) await zablab(['bench', part, '--quick', '--results', file]);
