@@ -4,10 +4,11 @@ import { escapeControlChars } from '../../base/text.ts';
 import { customMutationRules, isCustomMutation } from '../../mutations/custom-mutations.ts';
 import { getsLongSearch, OWN_CHANGE_SEEDS } from '../../search/hunt/own-change.ts';
 import { showedNoHarm } from '../../search/hunt/refinement-text.ts';
+import { APPLICATION_STRATEGY } from '../../search/strategies/strategy.ts';
 import type { HuntJson } from './json.ts';
 import { countRunsOfThisBuild } from './other-builds.ts';
 import { unusedOutFlag } from './output-directory.ts';
-import { strategyFlags, unrequestedSeeds, type HuntRequest } from './request.ts';
+import { huntCommandText, strategyFlags, unrequestedSeeds, type HuntRequest } from './request.ts';
 import { describeMissingEffect } from '../../search/effect/effect-text.ts';
 
 const NEXT_SEEDS_MIN = 1000;
@@ -54,4 +55,17 @@ export function nextSeedLines(json: HuntJson, { out, merge, resume }: HuntReques
   const range = first === last ? `seed ${first}` : `seeds ${first}..${last}`;
   const ran = runs === last - first + 1 ? range : `${formatCount(runs)} of the ${range}`;
   return [`Ran ${ran}. To continue with new ones, add ${flagsAfter(last)}.`];
+}
+
+/** Suggests walks if a hunt missed its chosen bugs. They can't continue a script or run an application. */
+export function walkAdviceLines({ mutations, found, aborted, runs, strategy, script }: HuntJson, request: HuntRequest): string[] {
+  const isMiss = mutations.length > 0 && runs > 0 && found.length + aborted.length === 0;
+  const canWalk = strategy !== 'walks' && strategy !== APPLICATION_STRATEGY && script === undefined;
+  if (!isMiss || !canWalk || request.merge !== undefined) return [];
+
+  const invariants = (request.property ?? []).map((id) => ` --invariant ${id}`).join('');
+  return [
+    'Walks aim a fault at each step of the protocol, so they find narrower races:',
+    `  ${huntCommandText(request)}${invariants} --strategy walks`,
+  ];
 }

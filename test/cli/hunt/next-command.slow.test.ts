@@ -3,6 +3,8 @@
 import { readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
+import { walkAdviceLines } from '../../../src/cli/hunt/scope.ts';
+import { APPLICATION_STRATEGY } from '../../../src/search/strategies/strategy.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 import { runNode } from '../../support/node-process.ts';
@@ -50,6 +52,18 @@ test.for([
 ] as const)('the last command that hunt %s suggests shows what it missed', async ([flags, shown]) => {
   const { out } = await zablab(['hunt', ...flags.split(' '), '--runs', '1', '--jobs', '1', '--no-shrink', '--out', newFolder()]);
   expect((await zablab(/ zablab (.*)\n$/.exec(out)![1]!.split(' '))).out).toMatch(shown);
+});
+
+test('a hunt that misses its bug suggests walks', async () => {
+  const { out } = await zablab('hunt --bug ZOOKEEPER-3104 --invariant I-LOSS --runs 1 --jobs 1'.split(' '));
+  expect(out).toContain('zablab hunt --bug ZOOKEEPER-3104 --invariant I-LOSS --strategy walks\n');
+});
+
+test("walks aren't suggested unless they're available and could help", () => {
+  const miss = { mutations: ['ZOOKEEPER-3104'], found: [], aborted: [], runs: 1, strategy: 'thorough' };
+  const changes = [{}, { strategy: 'walks' }, { strategy: APPLICATION_STRATEGY }, { script: '[]' }, { mutations: [] }, { found: [{}] }];
+  const suggesting = changes.filter((change) => walkAdviceLines({ ...miss, ...change }, {}).length > 0);
+  expect(suggesting).toEqual([{}]);
 });
 
 test("the flags for saving a release's bugs repeat the seeds that its budget allowed", async () => {
