@@ -167,5 +167,8 @@ export const THESAURUS: readonly (readonly string[])[] = [
   ['tolerate', 'survive', 'withstand'],
   ['submit', 'hand in', 'turn in'],
   ['teacher', 'instructor', 'professor'],
+  ['web ui', 'site', 'website', 'web site', 'web server', 'webserver', 'web app'],
+  ['eaddrinuse', 'port is in use', 'port in use', 'already in use', 'port is taken'],
+  ['stop', 'quit', 'shut down', 'turn off'],
   ['ci', 'continuous integration', 'github actions'],
 ];

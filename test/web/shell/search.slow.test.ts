@@ -81,6 +81,29 @@ test.for([
   expect(firstThree.flatMap(({ key, title }) => [key, title])).toContain(wanted);
 });
 
+test("finds the web UI's port and how to stop it, whatever people call it", () => {
+  const questions = [
+    'what port does # use',
+    'which port is # on',
+    '# port',
+    'how do I stop #',
+    'stop #',
+    'how to shut down #',
+    '# says EADDRINUSE',
+  ];
+  const names = ['the web UI', 'the site', 'the website', 'the web server'];
+  const queries = [
+    ...questions.flatMap((question) => names.map((name) => question.replace('#', name))),
+    'EADDRINUSE',
+    'Error: listen EADDRINUSE: address already in use 127.0.0.1:4173',
+  ];
+  const isFound = (query: string): boolean =>
+    searchSite(query)
+      .slice(0, 3)
+      .some(({ key }) => key === 'installation#the-web-uis-port');
+  expect(queries.filter((query) => !isFound(query))).toEqual([]);
+});
+
 test('any term or invariant gives its definition first', () => {
   const terms = [...GLOSSARY.map(({ word }) => word), ...PROPERTIES.map(({ id }) => id), 'seed'];
   const missed = everyNth(terms, 8).flatMap((term) =>
