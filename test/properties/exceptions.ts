@@ -256,8 +256,8 @@ export const EXCEPTIONS: readonly Exception[] = [
   ],
   [
     'I-LIVE',
-    'No progress',
-    "Too few of a pending configuration's voters are running",
+    'No progress (also for I-STUCK)',
+    "Too few of a pending configuration's voters are running, although a quorum of them was running, or hadn't timed out, when it was proposed",
     falseAlarm('pending-voter-cannot-start'),
     { reader: { election: () => electionOf({}) } },
   ],

@@ -11,8 +11,9 @@ import type { LinkPart } from '../../kernel/network-state.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import type { World } from '../../kernel/world.ts';
 import { ELECTION_PORT, QUORUM_PORT } from '../../zookeeper/zab/packet.ts';
-import { currentConfig, nextConfig } from '../../zookeeper/zab/quorum-config.ts';
+import { currentConfig } from '../../zookeeper/zab/quorum-config.ts';
 import type { ClientGhost, GhostState, ServerGhost } from '../ghost/ghost.ts';
+import { awaitsPendingVoters } from '../ghost/unbacked-configs.ts';
 import { formsQuorum } from '../../spec/quorum.ts';
 import { maxMessageAndFsyncUs } from './recent-faults.ts';
 
@@ -30,13 +31,8 @@ export function findWorkingServers(ghost: GhostState, ensemble: Ensemble, leader
       isUnhindered(ensemble, node),
   );
   const working = [leader, ...learners];
-  return isQuorumFor(
-    ensemble,
-    leader,
-    working.filter(({ state }) => state !== 'OBSERVING'),
-  )
-    ? working
-    : null;
+  const voters = working.filter(({ state }) => state !== 'OBSERVING');
+  return isQuorumFor(ghost, ensemble, leader, voters) ? working : null;
 }
 
 /**
@@ -65,7 +61,7 @@ export function findUnhinderedServers(ghost: GhostState, ensemble: Ensemble): re
   if (running.length === 0 || ghost.faults.network > ensemble.world.now) return null;
   if (areVotesBackedOff(ensemble)) return null;
   const isReady = (server: ServerGhost): boolean =>
-    server.editedVoters === null && isUnhindered(ensemble, server.node) && isQuorumFor(ensemble, server, running);
+    server.editedVoters === null && isUnhindered(ensemble, server.node) && isQuorumFor(ghost, ensemble, server, running);
   return running.every(isReady) ? running : null;
 }
 
@@ -94,10 +90,10 @@ export function runningServers({ servers }: GhostState): ServerGhost[] {
 }
 
 /** A reconfiguration that has begun needs a quorum of its new voters too. */
-export function isQuorumFor(ensemble: Ensemble, { node }: ServerGhost, servers: readonly ServerGhost[]): boolean {
-  const ctx = serverContextOf(ensemble, node);
+export function isQuorumFor(ghost: GhostState, ensemble: Ensemble, { node }: ServerGhost, servers: readonly ServerGhost[]): boolean {
+  const { verifier } = currentConfig(serverContextOf(ensemble, node));
   const sids = servers.map(({ sid }) => sid);
-  return [currentConfig(ctx), nextConfig(ctx)].every((config) => config === null || formsQuorum(config.verifier, sids));
+  return formsQuorum(verifier, sids) && !awaitsPendingVoters(ghost, node, sids);
 }
 
 export function isUnhindered(ensemble: Ensemble, node: number): boolean {

@@ -6,11 +6,11 @@ import { isBlocked } from '../../kernel/link-path.ts';
 import { openLinks } from '../../kernel/network-faults.ts';
 import type { LinkPart } from '../../kernel/network-state.ts';
 import { ELECTION_PORT } from '../../zookeeper/zab/packet.ts';
-import type { ServerGhost } from '../ghost/ghost.ts';
+import type { GhostState, ServerGhost } from '../ghost/ghost.ts';
 import { areVotesBackedOff, hasUsualQuality, isFlowing, isQuorumFor, isSoon, isUnhindered } from './hindrances.ts';
 
 /** Whether nothing holds up the server or its votes to and from `working`, which are a leader and its learners. */
-export function canAskWorkingServers(ensemble: Ensemble, server: ServerGhost, working: readonly ServerGhost[]): boolean {
+export function canAskWorkingServers(ghost: GhostState, ensemble: Ensemble, server: ServerGhost, working: readonly ServerGhost[]): boolean {
   const { world } = ensemble;
   const { rules, unresolved } = peek(world.parts, world.network);
   if (rules.length > 0 || unresolved.length > 0 || !isUnhindered(ensemble, server.node)) return false;
@@ -27,7 +27,7 @@ export function canAskWorkingServers(ensemble: Ensemble, server: ServerGhost, wo
       (isCut || flows.some(({ queue }) => queue.items.some(({ at }, i) => i >= queue.head && !isSoon(ensemble, at)))),
   );
   const voters = working.filter(({ state }) => state !== 'OBSERVING');
-  return !hasHeldVotes && !areVotesBackedOff(ensemble) && isQuorumFor(ensemble, server, voters);
+  return !hasHeldVotes && !areVotesBackedOff(ensemble) && isQuorumFor(ghost, ensemble, server, voters);
 }
 
 /**

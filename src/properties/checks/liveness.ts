@@ -25,6 +25,7 @@ import type { CheckState } from '../check-state.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';
 import { sidOfNode, type GhostState, type ServerGhost } from '../ghost/ghost.ts';
 import type { LivenessState } from '../ghost/liveness-state.ts';
+import { awaitsPendingVoters } from '../ghost/unbacked-configs.ts';
 import { defineInvariant } from '../property.ts';
 
 type Finding =
@@ -267,7 +268,8 @@ function haveAllJoinedLeader({ servers, config }: GhostState): boolean {
   );
 }
 
-function findExemption({ servers, config, reader }: GhostState): CheckState['live']['excuse'] {
+function findExemption(ghost: GhostState): CheckState['live']['excuse'] {
+  const { servers, config, reader } = ghost;
   // Servers with different member lists may each have a quorum of their own, or none.
   const lists = new Set(servers.flatMap((server) => (server !== undefined && isLive(server) ? [String(server.editedVoters)] : [])));
   if (lists.size > 1) return 'different-members';
@@ -276,10 +278,7 @@ function findExemption({ servers, config, reader }: GhostState): CheckState['liv
   // A server that knows a pending configuration takes part only with a quorum of that one too.
   const live = liveServers(servers);
   const sids = live.map(({ sid }) => sid);
-  const unblocked = live.flatMap(({ sid, node }) => {
-    const next = reader?.election(node).nextVerifier ?? null;
-    return next === null || formsQuorum(next, sids) ? [sid] : [];
-  });
+  const unblocked = live.filter(({ node }) => !awaitsPendingVoters(ghost, node, sids)).map(({ sid }) => sid);
   if (formsQuorum(config.verifier, unblocked)) return null;
   return servers.some((server) => server?.isVoter === true && server.refused) ? 'refused-to-start' : 'no-quorum';
 }

@@ -139,7 +139,7 @@ function checkJoining(
   for (const server of looking) {
     const { node, sid } = server;
     const { state, verifier } = reader.election(node);
-    if (!verifier.voters.includes(leader.sid) || !canAskWorkingServers(ensemble, server, working)) continue;
+    if (!verifier.voters.includes(leader.sid) || !canAskWorkingServers(ghost, ensemble, server, working)) continue;
 
     // The first vote after a delay may come as late again.
     const connectingUs = 2 * maxConnectingUs(ensemble, [server, ...working]);

@@ -29,6 +29,8 @@ export interface ServerGhost {
   /** The voters in the server's zoo.cfg if that file was edited during the run; otherwise null. */
   editedVoters: readonly number[] | null;
   up: boolean;
+  /** Virtual time at which its process last ended; -1 if it never has. */
+  downAt: number;
   /** Whether the server was removed from the simulation. */
   gone: boolean;
   refused: boolean;
@@ -153,6 +155,8 @@ export interface GhostState {
   readonly sessions: Map<string, SessionGhost>;
   /** Newest configuration that any server has activated. The initial one has version 0. */
   config: Pick<QuorumConfig, 'version' | 'verifier'>;
+  /** Versions of the configurations that were proposed without a quorum of their voters (unbacked-configs.ts). */
+  unbackedConfigs: readonly Zxid[];
   uncommittedReplies: readonly UncommittedReply[];
   /** Transactions that were shown to a client and are not committed. */
   seen: readonly Txn[];
@@ -194,6 +198,7 @@ export function makeGhostState({
         configLines,
       ),
     },
+    unbackedConfigs: [],
     uncommittedReplies: [],
     seen: [],
     tree: makeTreeGhost(),
@@ -208,6 +213,7 @@ export function makeServerGhost({ sid, node, isVoter }: CheckedServer): ServerGh
     isVoter,
     editedVoters: null,
     up: false,
+    downAt: -1,
     gone: false,
     refused: false,
     hasInitialData: false,
@@ -257,6 +263,7 @@ export function copyGhostState(ghost: GhostState): GhostState {
     maxTxnBytes: ghost.maxTxnBytes,
     sessions,
     config: ghost.config,
+    unbackedConfigs: ghost.unbackedConfigs,
     uncommittedReplies: ghost.uncommittedReplies,
     seen: ghost.seen,
     tree: copyTreeGhost(ghost.tree),
@@ -271,6 +278,7 @@ function copyServer(server: ServerGhost): ServerGhost {
     isVoter: server.isVoter,
     editedVoters: server.editedVoters,
     up: server.up,
+    downAt: server.downAt,
     gone: server.gone,
     refused: server.refused,
     hasInitialData: server.hasInitialData,
