@@ -40,7 +40,7 @@ export function resetSide(world: World, link: LinkPart, side: Side, when: number
   scheduleGiveUp(world, link);
 }
 
-function lastArrival(flow: Readonly<Flow>): number {
+export function lastArrival(flow: Readonly<Flow>): number {
   const length = lengthOf(flow.queue);
   return length === 0 ? 0 : at(flow.queue, length - 1).at;
 }

@@ -1,14 +1,19 @@
-/** Effects of new delays and losses on the data that Linux's TCP has yet to deliver. A SYN, a FIN, or a reset keeps its arrival. */
-import { own, peek } from '../base/parts.ts';
+/** Effects of new delays and losses on what TCP has yet to deliver. With Linux's TCP, a SYN, a FIN, or a reset keeps its arrival. */
+import { own, peek, type Ref } from '../base/parts.ts';
+import { lastArrival } from './link-close.ts';
 import { afterPathChange, holdArrivals } from './link-cut.ts';
 import { qualityOn } from './link-path.ts';
-import type { Flow } from './network-state.ts';
+import type { Flow, LinkPart, Side } from './network-state.ts';
+import { hastenControlPackets, redrawRetries } from './tcp/fixed-retries.ts';
 import { catchUpSender, predictAgain, recoversLosses } from './tcp/loss-recovery.ts';
 import { lacks, type World } from './world.ts';
 
 /** Calls `change`, which sets the delays or losses of some paths, and corrects the arrivals that were predicted from the old ones. */
 export function changePaths<T>(world: World, change: () => T): T {
-  if (!recoversLosses(world) || lacks(world, 'tcp-path-changes')) return change();
+  const { tcp, datagrams = false } = world.config.network;
+  const hasFixedRetries = tcp === undefined && !datagrams && !world.choosing;
+  const isCorrected = hasFixedRetries ? !lacks(world, 'simple-current-loss') : recoversLosses(world) && !lacks(world, 'tcp-path-changes');
+  if (!isCorrected) return change();
 
   const directions = [...peek(world.parts, world.links).slots.values()].flatMap((slot) => {
     const link = own(world.parts, slot);
@@ -20,6 +25,11 @@ export function changePaths<T>(world: World, change: () => T): T {
   const noticesEveryRate = !lacks(world, 'tcp-current-loss');
   for (const { slot, link, side, lossBefore } of directions) {
     const loss = qualityOn(world, link, side).lossPerMillion;
+    if (hasFixedRetries) {
+      if (loss !== lossBefore) changeFixedRetries(world, slot, side, loss < lossBefore);
+      continue;
+    }
+
     const hasLossChanged = loss !== lossBefore && (loss === 0 || noticesEveryRate);
     predictAgain(world, link, side, hasLossChanged);
     if (!hasLossChanged || loss > lossBefore || !isHeldBack(link.flows[side])) continue;
@@ -29,6 +39,16 @@ export function changePaths<T>(world: World, change: () => T): T {
     afterPathChange(world, slot, side);
   }
   return result;
+}
+
+function changeFixedRetries(world: World, slot: Ref<LinkPart>, side: Side, hasLossFallen: boolean): void {
+  const link = own(world.parts, slot);
+  const heldUpUntil = lastArrival(link.flows[side]);
+  redrawRetries(world, link, side, hasLossFallen);
+  if (!hasLossFallen) return;
+
+  if (isHeldBack(link.flows[side])) afterPathChange(world, slot, side);
+  hastenControlPackets(world, slot, side, heldUpUntil);
 }
 
 /** A packet that would lose every retransmission waits as it does in a cut. */

@@ -1,15 +1,18 @@
-// With realistic timing, TCP repairs losses as Linux does.
+// With realistic timing, TCP repairs losses as Linux does. With either timing, a transmission is lost at the rate in force when it's sent.
 
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { notesOf } from '../../src/actions/note.ts';
 import { mayHaveRunDifferently } from '../../src/base/corrections.ts';
+import { openLinks } from '../../src/kernel/network-faults.ts';
+import type { World } from '../../src/kernel/world.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { readFragment } from '../../src/scenario/share/fragment.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import { zablab } from '../support/command-line.ts';
 import { runText } from '../support/run-text.ts';
-import { repeats, sampleWhere } from '../support/sample.ts';
+import { repeats, sampleOf, sampleWhere } from '../support/sample.ts';
 
 const CLIENTS = ['a', 'b', 'c'].map((name, i) => `{ name: ${name}, servers: s${i + 1}, curator: true }`).join(', ');
 /** As in test/real/what-if/packet-loss.yaml. */
@@ -126,8 +129,8 @@ test.for([
 });
 
 /** Returns how long after the last of these rates, each of which lasts for a second, three writes have reached the server. */
-function arrivalAfterBurstMs(rates: readonly string[], seed: number): number {
-  const setup = 'timing: realistic\nensemble: { servers: 1 }\nclients: [{ name: a, timeout: 40s }]';
+function arrivalAfterBurstMs(timing: string, rates: readonly string[], seed: number): number {
+  const setup = `timing: ${timing}\nensemble: { servers: 1 }\nclients: [{ name: a, timeout: 40s }]`;
   const [first, ...later] = rates.map((rate) => `link: { from: a, to: s1, loss: ${rate} }`);
   const writes = [1, 2, 3].map((n) => `{ a: create /k${n}, async: true }`);
   const script = ['until: a is connected', 'a: create /k', first!, ...writes, ...later.flatMap((line) => ['wait: 1s', line]), 'wait: 20s'];
@@ -140,24 +143,81 @@ function arrivalAfterBurstMs(rates: readonly string[], seed: number): number {
 
 const SEEDS = Array.from({ length: repeats(100, 12) }, (_, i) => i + 1);
 
-test.for(['90%', '99%', '99% 80%', '95% 90% 85%'])('after bursts of %s, writes wait longer only as the loss rises', (burst) => {
-  const rates = burst.split(' ');
-  const shares = ['0%', '0.1%', '1%', '10%', '40%'].map((rate) => {
-    // TCP's next timeout ends within this time.
-    const isPrompt = (seed: number): boolean => arrivalAfterBurstMs([...rates, rate], seed) < 1200 * rates.length;
-    return SEEDS.filter(isPrompt).length / SEEDS.length;
-  });
+const TIMINGS = ['realistic', 'simple'];
+const BURSTS = TIMINGS.flatMap((timing) => ['90%', '99%', '99% 80%', '95% 90% 85%'].map((burst) => [timing, burst] as const));
 
-  expect(shares).toEqual(shares.toSorted((a, b) => b - a));
-  expect(shares[0]).toBe(1);
-  expect(shares[2]).toBeGreaterThan(0.9);
-  expect(shares[4]).toBeLessThan(0.9);
+test.for(sampleWhere(BURSTS, ([timing, burst]) => timing === 'realistic' || burst === '99% 80%'))(
+  'with %s timing, after bursts of %s, writes wait longer only as the loss rises',
+  ([timing, burst]) => {
+    const rates = burst.split(' ');
+    const shares = ['0%', '0.1%', '1%', '10%', '40%'].map((rate) => {
+      // TCP's next timeout ends within this time.
+      const limitMs = timing === 'simple' ? 210 : 1200 * rates.length;
+      const isPrompt = (seed: number): boolean => arrivalAfterBurstMs(timing, [...rates, rate], seed) < limitMs;
+      return SEEDS.filter(isPrompt).length / SEEDS.length;
+    });
+
+    expect(shares).toEqual(shares.toSorted((a, b) => b - a));
+    expect(shares[0]).toBe(1);
+    expect(shares[2]).toBeGreaterThan(0.9);
+    expect(shares[4]).toBeLessThan(0.9);
+  },
+);
+
+test.for(TIMINGS)('with %s timing, a packet that waits for its retransmission meets a loss that has risen since', (timing) => {
+  const countLate = (rate: string): number =>
+    SEEDS.map((seed) => arrivalAfterBurstMs(timing, ['80%', rate], seed)).filter((ms) => ms > 1 && ms < Infinity).length;
+  expect(countLate('99%')).toBeLessThan(countLate('80.1%') / 3);
 });
 
-test('a packet that waits for its retransmission meets a loss that has risen since', () => {
-  const countLate = (rate: string): number =>
-    SEEDS.map((seed) => arrivalAfterBurstMs(['80%', rate], seed)).filter((ms) => ms > 1 && ms < Infinity).length;
-  expect(countLate('99%')).toBeLessThan(countLate('80.1%') / 3);
+/** Returns how long it takes until the last thing that's on its way over a working connection has arrived. */
+function longestWaitMs(world: World): number {
+  const arrivals = openLinks(world).flatMap(({ dueFor, dueAt, attempts, answer, ends, flows }) => [
+    dueFor === 'syn' && attempts === 0 ? dueAt : 0,
+    answer?.at ?? 0,
+    ...ends.map(({ state, reset }) => (state === 'open' ? (reset?.at ?? 0) : 0)),
+    ...flows.flatMap(({ queue, end }, side) =>
+      ends[1 - side]!.state === 'open' ? [end?.at ?? 0, ...queue.items.slice(queue.head).map(({ at }) => at)] : [],
+    ),
+  ]);
+  return (Math.max(...arrivals) - world.now) / 1000;
+}
+
+test.for([
+  'wait: 1s',
+  'kill: s3',
+  'kill: a',
+  'break: s1 - s3',
+  'isolate: s3',
+  '{ isolate: s3, for: 500ms }',
+  'network: { loss: 95% }',
+  'network: { loss: 70% }',
+])('with simple timing, everything that a burst with "%s" has held up arrives 200 ms after its repair', (line) => {
+  const writes = ['{ a: set /k 1, async: true }', '{ b: set /k 2, async: true }'];
+  const script = [...READY, 'network: { loss: 85% }', ...writes, 'wait: 1s', line, 'wait: 3s', 'calm: all', 'wait: 10ms'];
+
+  const waitsMs = sampleOf(SEEDS, 3).map((seed) => {
+    let waitMs = NaN;
+    runText(SETUP, script, { seed: String(seed), traced: false }, ({ world }) => {
+      if (notesOf(world.record).some(({ type }) => type === 'calm')) waitMs = longestWaitMs(world);
+    });
+    return waitMs;
+  });
+  expect(Math.max(...waitsMs)).toBeCloseTo(200, -1);
+});
+
+test('with simple timing, a repair leaves alone the delays of other faults', () => {
+  const faults = [
+    'delay: { type: OP, from: b, by: 3s }',
+    '{ b: set /k 1, async: true }',
+    'wait: 10ms',
+    'break: { between: s1 - s3, keep: [0, 0], notice: [2s, 2s] }',
+  ];
+  const timesOf = (...burst: string[]): unknown[] => {
+    const { notes } = runText(SETUP, [...READY, ...faults, ...burst, 'wait: 4s']);
+    return [notes.find(({ type }) => type === 'left-role')!.atUs, notes.findLast(({ type }) => type === 'client-returned')!.atUs];
+  };
+  expect(timesOf('network: { loss: 90% }', 'network: { loss: 0% }')).toEqual(timesOf());
 });
 
 const kept = (name: string): string => readFileSync(`test/kept/${name}`, 'utf8').trim();
@@ -193,4 +253,12 @@ test('a vote stays lost after the loss has ended only as 0.11.0 ran it', () => {
   expect(violation?.id).toBe('I-LIVE');
   expect(mayHaveRunDifferently('0.11.0', text)).toBe(true);
   expect(play(text.replace('traceVersion: 0.11.0', '')).violation).toBeNull();
+});
+
+test('a burst outlasts its repair under simple timing only as 0.13.0 ran it', async () => {
+  const { link } = (await readFragment(kept('simple-burst-0.13.0.fragment')))!;
+  const text = 'text' in link.scenario ? link.scenario.text : '';
+  const play = (source: string) => runToEnd(openRun(parseScenario(source, 'old'), { seed: link.seed }));
+  expect(play(text)).toMatchObject({ traceHash: link.hash, ok: false });
+  expect(play(text.replace('traceVersion: 0.13.0', '')).ok).toBe(true);
 });
