@@ -258,7 +258,7 @@ test('a vote stays lost after the loss has ended only as 0.11.0 ran it', () => {
 test('a burst outlasts its repair under simple timing only as 0.13.0 ran it', async () => {
   const { link } = (await readFragment(kept('simple-burst-0.13.0.fragment')))!;
   const text = 'text' in link.scenario ? link.scenario.text : '';
-  const play = (source: string) => runToEnd(openRun(parseScenario(source, 'old'), { seed: link.seed }));
+  const play = (source: string) => runToEnd(openRun(parseScenario(source, 'old')));
   expect(play(text)).toMatchObject({ traceHash: link.hash, ok: false });
   expect(play(text.replace('traceVersion: 0.13.0', '')).ok).toBe(true);
 });
