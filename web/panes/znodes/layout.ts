@@ -26,6 +26,12 @@ export interface ZnodePlacement {
   readonly height: number;
 }
 
+/** How far a row reaches above and below its dot. */
+interface Extent {
+  readonly above: number;
+  readonly below: number;
+}
+
 const LEFT = 20;
 const MARGIN = 8;
 const ROW_PADDING = 30;
@@ -33,7 +39,10 @@ const ROW_PADDING = 30;
 const CHARACTER_WIDTH = 7.4;
 /** Height of a line, and what a caption below it adds. */
 const LINE = { single: 24, caption: 12 } as const;
-const SMALL_LEAF = { least: 35, most: 64 } as const;
+/** Distance between a small tree's leaves. From `twoLines` up, each has room for a caption below its name. */
+const PITCH = { least: 20, twoLines: 31, most: 64 } as const;
+/** How far an open znode's name reaches above its dot, and its caption below it. */
+const INNER_LABEL = 22;
 const LEAF_LABEL = { small: 150, versions: 220, large: 340 } as const;
 /** The longest name that fits above an open znode's dot. */
 const INNER_NAME_LENGTH = 26;
@@ -47,7 +56,7 @@ export function measureRoom({ width, height }: Size): Pick<TreeRequest, 'room' |
 }
 
 export function placeZnodes(tree: TreeViewModel, size: Size, captionOf: (row: TreeRow) => string): ZnodePlacement {
-  return placeAsTree(tree, size) ?? placeAsList(tree, size.width, captionOf);
+  return placeAsTree(tree, size, captionOf) ?? placeAsList(tree, size.width, captionOf);
 }
 
 /** Returns the first names that fit in this width, and at least one. */
@@ -77,6 +86,8 @@ function extrasWidth(row: TreeRow): number {
 
 const secondLineWidth = (row: TreeRow, rowWidth: number): number => rowWidth - ROW_PADDING - badgesWidth(row);
 
+const fitsBesideName = (caption: string, room: number): boolean => caption === '' || 8 + 6 * caption.length <= room;
+
 function placeAsList({ rows, isSmall }: TreeViewModel, width: number, captionOf: (row: TreeRow) => string): ZnodePlacement {
   const indent = Math.min(16, (0.25 * width) / Math.max(1, ...rows.map(({ depth }) => depth)));
   const ys = new Map<string, number>();
@@ -87,9 +98,8 @@ function placeAsList({ rows, isSmall }: TreeViewModel, width: number, captionOf:
     const free = width - x - extrasWidth(row);
     const name = shortenMiddle(row.name, Math.max(7, Math.floor(free / CHARACTER_WIDTH)));
     const room = free - name.length * CHARACTER_WIDTH;
-    const caption = captionOf(row);
     // In a large tree, a caption that comes and goes with each write must not move the rows.
-    const isWrapped = (isSmall || row.isDiffering) && caption !== '' && 8 + 6 * caption.length > room;
+    const isWrapped = (isSmall || row.isDiffering) && !fitsBesideName(captionOf(row), room);
     const parent = ys.get(row.parent);
     ys.set(row.key, y);
     top += LINE.single * row.lines + (isWrapped ? LINE.caption : 0);
@@ -100,15 +110,19 @@ function placeAsList({ rows, isSmall }: TreeViewModel, width: number, captionOf:
   return { layout: 'list', placed, height: top };
 }
 
-/** Each leaf gets its own line, so labels never overlap. Returns null if the tree doesn't fit. */
-function placeAsTree({ rows, isSmall }: TreeViewModel, { width, height }: Size): ZnodePlacement | null {
+/** Returns null if the tree is too wide. */
+function placeAsTree(
+  { rows, isSmall }: TreeViewModel,
+  { width, height }: Size,
+  captionOf: (row: TreeRow) => string,
+): ZnodePlacement | null {
   const inner = rows.filter(({ isOpen }) => isOpen);
   const leaves = rows.filter(({ isOpen }) => !isOpen);
   if ((!isSmall && width < WIDE_MIN) || inner.some(({ name, lines }) => name.length > INNER_NAME_LENGTH || lines > 1)) return null;
 
   // An open znode's label is centered above its dot, so each level needs room for the longest one.
   const rooms = Array.from({ length: Math.max(...rows.map(({ depth }) => depth)) + 1 }, (_, depth) =>
-    Math.max(44, ...inner.filter((row) => row.depth === depth).map(({ name }) => name.length * CHARACTER_WIDTH + 16)),
+    Math.max(44, ...inner.filter((row) => row.depth === depth).map(({ name }) => name.length * CHARACTER_WIDTH + 8)),
   );
   const steps = rooms.slice(1).map((room, i) => Math.max(50, (room + (rooms[i] ?? 0)) / 2));
   const xOf = (depth: number, extra: number): number => steps.slice(0, depth).reduce((sum, step) => sum + step + extra, LEFT);
@@ -118,38 +132,81 @@ function placeAsTree({ rows, isSmall }: TreeViewModel, { width, height }: Size):
   if (least > width) return null;
   const stretch = Math.min(isSmall ? 50 : 16, Math.max(0, width - least - LEAF_EXTRAS) / Math.max(1, steps.length));
 
-  // An only child is level with its parent, whose name needs the line above.
-  const parentsOfOne = new Set(inner.flatMap(({ key, children }) => (children === 1 && !isSmall ? [key] : [])));
-  const gapAbove = ({ parent }: TreeRow): number => (parentsOfOne.has(parent) ? LINE.single : 0);
-  const fixed = leaves.reduce((sum, row) => sum + gapAbove(row) + (row.lines - 1) * LINE.single, 2 * MARGIN);
-  const pitch = isSmall ? Math.max(SMALL_LEAF.least, Math.min(SMALL_LEAF.most, (height - fixed) / leaves.length)) : LINE.single;
-  const needed = fixed + pitch * leaves.length;
-  const ys = stackRows(rows, MARGIN + (isSmall ? Math.max(0, height - needed) / 2 - 2 : 0), pitch, gapAbove);
+  const roomOf = (row: TreeRow): number =>
+    row.isOpen ? (rooms[row.depth] ?? 0) + stretch : width - xOf(row.depth, stretch) - extrasWidth(row) - row.name.length * CHARACTER_WIDTH;
+
+  const needsSecondLine = (row: TreeRow): boolean =>
+    row.isOpen ? captionOf(row) !== '' || row.facts.watchers.length > 0 : !fitsBesideName(captionOf(row), roomOf(row));
+  const { ys, needed, wrapped } = isSmall ? stackSmallTree(rows, height, new Set(rows.filter(needsSecondLine))) : stackLargeTree(rows);
+  const top = isSmall ? Math.max(0, height - needed) / 2 : 0;
 
   const placed = rows.map((row) => {
-    const [x, y] = [xOf(row.depth, stretch), ys.get(row.key) ?? 0];
-    const [fromX, fromY] = [xOf(row.depth - 1, stretch), ys.get(row.parent)];
+    const [x, y] = [xOf(row.depth, stretch), top + (ys.get(row.key) ?? 0)];
+    const [fromX, fromY] = [xOf(row.depth - 1, stretch), top + (ys.get(row.parent) ?? 0)];
     const middle = (fromX + x) / 2;
-    const link = fromY === undefined ? '' : `M${fromX} ${fromY}C${middle} ${fromY} ${middle} ${y} ${x} ${y}`;
-    const room = row.isOpen ? (rooms[row.depth] ?? 0) + stretch : width - x - extrasWidth(row) - row.name.length * CHARACTER_WIDTH;
-    const captionRoom = isSmall ? secondLineWidth(row, width - x) : room;
-    return { row, x, y, captionRoom, name: row.name, isWrapped: isSmall, isInner: row.isOpen, room, link };
+    const link = row.depth === 0 ? '' : `M${fromX} ${fromY}C${middle} ${fromY} ${middle} ${y} ${x} ${y}`;
+    const [room, isWrapped] = [roomOf(row), wrapped.has(row)];
+    const captionRoom = isWrapped ? secondLineWidth(row, width - x) : room;
+    return { row, x, y, captionRoom, name: row.name, isWrapped, isInner: row.isOpen, room, link };
   });
   return { layout: 'tree', placed, height: Math.max(height, needed) };
 }
 
-/** Returns each row's y. The leaves are stacked, and a parent is midway between its first and last child. */
-function stackRows(rows: readonly TreeRow[], start: number, pitch: number, gapAbove: (row: TreeRow) => number): Map<string, number> {
-  const ys = new Map<string, number>();
-  let top = start;
-  for (const row of rows.filter(({ isOpen }) => !isOpen)) {
-    ys.set(row.key, top + gapAbove(row) + pitch / 2);
-    top += gapAbove(row) + pitch + (row.lines - 1) * LINE.single;
-  }
+interface Stack {
+  readonly ys: ReadonlyMap<string, number>;
+  readonly needed: number;
+  readonly wrapped: ReadonlySet<TreeRow>;
+}
 
-  for (const { key } of rows.filter(({ isOpen }) => isOpen).toReversed()) {
-    const below = rows.flatMap((row) => (row.parent === key ? (ys.get(row.key) ?? []) : []));
-    ys.set(key, (Math.min(...below) + Math.max(...below)) / 2);
+/** Spreads the leaves as far as the height allows. Where that's tight, only the `twoLiners` keep a second line. */
+function stackSmallTree(rows: readonly TreeRow[], height: number, twoLiners: ReadonlySet<TreeRow>): Stack {
+  const stackAt = (pitch: number): Stack => {
+    const isRoomy = pitch >= PITCH.twoLines;
+    const extentOf = (row: TreeRow): Extent => {
+      if (row.isOpen) return { above: INNER_LABEL, below: twoLiners.has(row) ? INNER_LABEL : 0 };
+
+      const above = (isRoomy ? pitch - LINE.caption : pitch) / 2;
+      const caption = isRoomy || twoLiners.has(row) ? LINE.caption : 0;
+      return { above, below: above + caption + (row.lines - 1) * LINE.single };
+    };
+    return { ...stackRows(rows, MARGIN / 4, extentOf), wrapped: isRoomy ? new Set(rows) : twoLiners };
+  };
+
+  const leaves = rows.filter(({ isOpen }) => !isOpen).length;
+  for (let pitch = Math.min(PITCH.most, Math.floor(height / leaves)); pitch >= PITCH.least; pitch--) {
+    const stack = stackAt(pitch);
+    if (stack.needed <= height) return stack;
   }
-  return ys;
+  return stackAt(LINE.single);
+}
+
+function stackLargeTree(rows: readonly TreeRow[]): Stack {
+  // An only child is level with its parent, whose name needs the line above.
+  const parentsOfOne = new Set(rows.flatMap(({ key, children, isOpen }) => (isOpen && children === 1 ? [key] : [])));
+  const extentOf = ({ isOpen, parent, lines }: TreeRow): Extent =>
+    isOpen ? { above: 0, below: 0 } : { above: LINE.single * (parentsOfOne.has(parent) ? 1.5 : 0.5), below: LINE.single * (lines - 0.5) };
+  return { ...stackRows(rows, MARGIN, extentOf), wrapped: new Set() };
+}
+
+/** Each subtree gets a band of its own that holds all its labels, so they never overlap. A parent is midway between its first and last child. */
+function stackRows(rows: readonly TreeRow[], margin: number, extentOf: (row: TreeRow) => Extent): Omit<Stack, 'wrapped'> {
+  const ys = new Map<string, number>();
+
+  /** Returns the bottom of the row's band. */
+  const place = (row: TreeRow, top: number): number => {
+    const { above, below } = extentOf(row);
+    const children = rows.filter(({ parent }) => parent === row.key);
+    const placedBefore = ys.size;
+    const bottom = children.reduce((from, child) => place(child, from), top);
+
+    const childYs = children.map(({ key }) => ys.get(key) ?? top);
+    const middle = children.length === 0 ? top : (Math.min(...childYs) + Math.max(...childYs)) / 2;
+    const shift = Math.max(0, top + above - middle);
+    for (const [key, y] of [...ys].slice(placedBefore)) ys.set(key, y + shift);
+    ys.set(row.key, middle + shift);
+    return Math.max(bottom, middle + below) + shift;
+  };
+
+  const [root] = rows;
+  return { ys, needed: (root === undefined ? 0 : place(root, margin)) + margin };
 }
