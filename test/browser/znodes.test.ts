@@ -1,4 +1,4 @@
-// Browsing, comparing, and editing a large tree in the built page.
+// Building a small tree, and browsing, comparing, and editing a large one in the built page.
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
@@ -14,8 +14,39 @@ const press = (within: Page | Locator, name: string | RegExp): Promise<void> =>
   within.getByRole('button', { name, exact: true }).first().click();
 const cardOf = (page: Page, path: string): Locator => page.getByRole('group', { name: `Details of ${path}`, exact: true });
 
+/** The texts of different znodes that overlap, and those that the pane cuts off. */
+function findUnreadable(box: Element): string[] {
+  const limit = box.getBoundingClientRect();
+  const texts = [...box.querySelectorAll('.znode :is(b, code, small > span)')].map((text) => ({
+    text,
+    rect: text.getBoundingClientRect(),
+  }));
+  return texts.flatMap(({ text, rect }) => {
+    const overlaps = (other: DOMRect): boolean =>
+      Math.min(rect.right, other.right) > Math.max(rect.left, other.left) &&
+      Math.min(rect.bottom, other.bottom) > Math.max(rect.top, other.top) + 1;
+    const isCovered = texts.some((other) => other.text.closest('.znode') !== text.closest('.znode') && overlaps(other.rect));
+    const isCut = rect.top < limit.top || rect.bottom > limit.bottom || text.scrollWidth > text.clientWidth;
+    return isCovered || isCut ? [text.textContent] : [];
+  });
+}
+
 suite('browser', findChromium(), (chromium) => {
   const { open } = workbench(chromium);
+
+  test('pasted commands build a tree of eight leaves, which fits a laptop under a header of one line', async () => {
+    const page = await open('#s=basics/live-ensemble', { viewport: { width: 1366, height: 650 } });
+    const commands = ['/online', '-e /online/alice', '-e /online/bob', '/app', '/app/config v1', '/app/workers'];
+    const workers = ['a', 'b'].map((data) => `-s -e /app/workers/w- ${data}`);
+    await page.locator('.zk-input').fill([...commands, ...workers].map((each) => `create ${each}\n`).join(''));
+    await page.keyboard.press('Enter');
+    await page.getByText('created /app/workers/w-0000000001').first().waitFor();
+
+    const pane = page.locator('[data-pane=znodes]');
+    await pane.getByRole('treeitem', { name: /w-0000000001.*owned by alice/ }).waitFor();
+    await expect.poll(() => pane.locator('.znode-box').evaluate(findUnreadable)).toEqual([]);
+    expect((await pane.locator('.pane-head').boundingBox())!.height).toBeLessThan(40);
+  });
 
   test('the count leads to a stale field, Set changes it, and Undo takes that back', async () => {
     const page = await open(KAFKA);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { completeCommand } from '../../src/view/console/completion.ts';
 import { consoleViewModel } from '../../src/view/console/view-model.ts';
-import { rewriteErrorForConsole } from '../../web/panes/console/console-syntax.ts';
+import { rewriteErrorForConsole, splitCommands } from '../../web/panes/console/console-syntax.ts';
 import { performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
@@ -128,4 +128,19 @@ test("a four-letter word goes to the named server, the selected one, or the clie
   expect([answer('stat /alice'), answer('sync')]).toEqual([null, null]);
   performClick(session, 'kill: s2', session.time);
   expect(answer('ruok s2')).toContain("isn't running");
+});
+
+test('pasted text has a command for each line, unless quotes or the braces of a multi span several', () => {
+  const commands = [
+    'ls /',
+    `set /a it's`,
+    'set /a {"k":"v}',
+    `set /a "one\n\ntwo"'"\n'`,
+    'multi {\n  create /b "}\n";\n  delete /a\n}',
+    'multiread\n{ get /a }',
+    'create /multi {',
+  ];
+  for (const first of commands) {
+    for (const second of commands) expect(splitCommands(` ${first} \r\n\n${second}\n`)).toEqual([first, second]);
+  }
 });

@@ -12,6 +12,7 @@ const EXAMPLES: { readonly [Name in QueryName]: QueryArgs<Name> } = {
   handshake: { since: 0 },
   sequenceChart: { begun: 0, zxid: 0 },
   course: 'next',
+  answer: null,
   codeMarks: null,
   scriptPlace: null,
   eventAtScriptPlace: { index: 99, text: 'kill: s9', repeats: 3, offset: 5 },

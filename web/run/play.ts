@@ -16,7 +16,16 @@ import { pause, enqueuePaused, halt, move, send } from './controller.ts';
 import { beatDestination } from './first-beat.ts';
 import { frameSubscribers } from './playback/frame-queries.ts';
 import { advancePlayback, shouldHoldPlayback } from './playback/pace.ts';
-import { isAtStep, isSlowReplay, leaveCourse, makePacer, nextClockMove, offerCaption, passUserAction } from './playback/pacer.ts';
+import {
+  isAtStep,
+  isSlowReplay,
+  leaveCourse,
+  makePacer,
+  nextClockMove,
+  offerCaption,
+  passRequests,
+  passUserAction,
+} from './playback/pacer.ts';
 import { enqueue, isBusy, type Turn } from './queue.ts';
 
 /** Milliseconds between two frames at real time or faster. The clock, the cursor, and the pulses move in between. */
@@ -74,6 +83,8 @@ export function playOutAction(turn: Turn): void {
   leaveCourse(pacer);
   if (lessonProgress === null) passUserAction(pacer, getState());
 }
+
+export const hurryRequests = (): void => passRequests(pacer, getState());
 
 export function togglePlay(): void {
   if (isRunning(getState())) pause();

@@ -11,7 +11,8 @@ import { isNarrated } from '../../text/narration/narrate.ts';
 import { isServerPacket } from '../../zookeeper/client/read-thread.ts';
 import { hasFsynced } from './commit-step.ts';
 import { ackRecordsOf, type FollowedSend } from './followed.ts';
-import { isRequestStep, WRITE_STEPS, type MessageFacts } from './request-steps.ts';
+import { isRequestStep, type MessageFacts } from './request-steps.ts';
+import { WRITE_STEPS } from './shown-steps.ts';
 import type { NextStep, StepHistory } from './steps.ts';
 import { notifyingStep } from './watch-steps.ts';
 

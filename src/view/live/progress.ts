@@ -38,7 +38,7 @@ export interface ProgressViewModel {
 /** A sequence without a new step for this long is stuck, so the state or the card says more. */
 const STUCK_US = 1_500_000;
 /** A sequence's last step stays current while its effects spread. */
-const LINGER_US = 100_000;
+export const LINGER_US = 100_000;
 const ROWS_MAX = 50;
 const FAILED_LINES_MAX = 10;
 const PRINTS_MAX = 5;

@@ -1,5 +1,6 @@
 // The modules whose functions a virtual page offers.
 
+import type * as Commands from '../../../web/panes/console/commands.ts';
 import type * as Rerun from '../../../web/panes/editor/rerun.ts';
 import type * as Actions from '../../../web/panes/ensemble/actions.ts';
 import type * as Address from '../../../web/run/address.ts';
@@ -25,7 +26,8 @@ import type * as Violation from '../../../web/run/violation.ts';
 import type * as SavedRun from '../../../web/store/saved-run.ts';
 import type * as Store from '../../../web/store/store.ts';
 
-export type PageModules = typeof Rerun &
+export type PageModules = typeof Commands &
+  typeof Rerun &
   typeof Actions &
   typeof Address &
   typeof Beat &
@@ -51,6 +53,7 @@ export type PageModules = typeof Rerun &
   typeof Store;
 
 export const PAGE_MODULES = [
+  'web/panes/console/commands.ts',
   'web/panes/editor/rerun.ts',
   'web/panes/ensemble/actions.ts',
   'web/run/address.ts',

@@ -1,45 +1,17 @@
 /** The zkCli prompt, in Story and in a client's console. Up and Down recall commands, Tab completes them, and Enter alone is Next. */
 import { useEffect, useId, useState, type KeyboardEvent, type ReactElement } from 'react';
 import type { CommandCompletion } from '../../../src/view/console/completion.ts';
-import { announce } from '../../browser/announce.ts';
-import { createStore } from '../../browser/create-store.ts';
 import { redo, undo } from '../../run/branches.ts';
-import { ask, sendQuery } from '../../run/connection.ts';
-import { performAction, enqueueActions } from '../../run/perform-action.ts';
+import { sendQuery } from '../../run/connection.ts';
 import { pause } from '../../run/controller.ts';
 import { stepNarration } from '../../run/next-step.ts';
-import { resume } from '../../run/play.ts';
-import type { Turn } from '../../run/queue.ts';
 import { useQuery } from '../../run/use-query.ts';
-import { isInChallenge } from '../../store/current-step.ts';
 import { isRunPlaying } from '../../store/playback.ts';
 import { getState, update, useStore } from '../../store/store.ts';
 import { CONSOLE_TEXT } from '../../text/console.ts';
-import { rewriteErrorForConsole } from './console-syntax.ts';
+import { promptStore, sendCommands, writeCommand, type SentCommand } from './commands.ts';
 import { isAnsweredSince, listenForReply, SpokenReplies } from './SpokenReplies.tsx';
-import type { State } from '../../store/state.ts';
 import './console.css';
-
-/** `back` counts steps into the history. `sentAt` is the event at which a command resumed playback; null if none is waiting for its reply. */
-const promptStore = createStore<{
-  readonly text: string;
-  readonly error: string;
-  readonly answer: string;
-  /** The scenario that the error or the answer is about. */
-  readonly scenario: State['scenario'] | null;
-  /** Whether nothing was typed since the last command, so that Ctrl+Z is meant for that command. */
-  readonly isJustSent: boolean;
-  readonly back: number;
-  readonly sentAt: number | null;
-}>({
-  text: '',
-  error: '',
-  answer: '',
-  scenario: null,
-  isJustSent: false,
-  back: 0,
-  sentAt: null,
-});
 
 const CHOICES_MAX = 12;
 const ANSWER_ROWS = 9;
@@ -50,14 +22,10 @@ const LONG_COMMAND_MIN = 120;
 /** For browsers that can't size a field by its content. */
 const CHARACTERS_PER_ROW = 32;
 
-export function writeCommand(text: string): void {
-  promptStore.set({ text, error: '', answer: '', back: 0, isJustSent: false });
-}
-
 export function ConsolePrompt({ canChooseClient = false }: { readonly canChooseClient?: boolean }): ReactElement | null {
   const node = useStore((state) => state.consoleNode);
   const name = useStore((state) => state.run?.nodes.find((each) => each.node === node)?.name);
-  const { text, sentAt, scenario, ...output } = promptStore.use();
+  const { text, awaited, unsent, scenario, ...output } = promptStore.use();
   const { error, answer } = useStore((state) => state.scenario === scenario) ? output : { error: '', answer: '' };
   const completion = useCompletion(node, text);
   const errorId = useId();
@@ -120,7 +88,7 @@ export function ConsolePrompt({ canChooseClient = false }: { readonly canChooseC
         />
       </div>
       <SpokenReplies />
-      {sentAt !== null && <PauseAtReply node={node} sentAt={sentAt} />}
+      {awaited !== null && unsent === 0 && <PauseAtReply {...awaited} />}
     </div>
   );
 }
@@ -166,13 +134,13 @@ function useCompletion(node: number, text: string): CommandCompletion | null {
   return known?.text === text && known.completion.words.length > 0 ? known.completion : null;
 }
 
-function PauseAtReply({ node, sentAt }: { readonly node: number; readonly sentAt: number }): null {
+function PauseAtReply({ node, event }: SentCommand): null {
   const entries = useQuery('console', { node })?.entries ?? [];
   const isPlaying = useStore(isRunPlaying);
-  const isAnswered = isAnsweredSince(entries, sentAt);
+  const isAnswered = isAnsweredSince(entries, event);
   useEffect(() => {
     if (isAnswered && getState().lessonProgress?.phase !== 'running') pause();
-    if (isAnswered || !isPlaying) promptStore.set({ sentAt: null });
+    if (isAnswered || !isPlaying) promptStore.set({ awaited: null });
   }, [isAnswered, isPlaying]);
   return null;
 }
@@ -185,38 +153,13 @@ async function recallHistory(node: number, step: number): Promise<void> {
 }
 
 async function submit(client: string): Promise<void> {
-  const command = promptStore.get().text.trim();
-  // A lesson has its own way forward.
-  if (command === '') return getState().lessonProgress === null ? stepNarration(1) : undefined;
-  writeCommand('');
-  await enqueueActions((turn) => runCommand(turn, client, command));
-}
-
-async function runCommand(turn: Turn, client: string, command: string): Promise<void> {
   const before = getState();
-  const { selection, consoleNode, scenario } = before;
-  promptStore.set({ scenario });
-  const selected = selection?.kind === 'server' ? selection.node : null;
-  const mayBeWord = /^[a-z]{4}(?:\s+\w\S*)?$/.test(command);
-  const answer = mayBeWord ? await ask(turn, 'fourLetterWord', { text: command, selected, client: consoleNode }) : null;
-  if (typeof answer === 'string') {
-    announce(answer);
-    return promptStore.set({ answer });
-  }
+  const text = promptStore.get().text.trim();
+  // A lesson has its own way forward.
+  if (text === '') return before.lessonProgress === null ? stepNarration(1) : undefined;
 
-  promptStore.set({ isJustSent: true });
-  // `connect` belongs to zkCli itself, so it isn't an operation of the client.
-  const [, server] = /^connect\s+(\S+)$/.exec(command) ?? [];
-  const error = await (server === undefined ? performAction(turn, client, command) : performAction(turn, 'move', { client, to: server }));
-  if (error !== null) return promptStore.set({ error: rewriteErrorForConsole(error, command), text: promptStore.get().text || command });
-
-  listenForReply(client, before);
-  // A challenge has its own clock.
-  if (!isRunPlaying(getState()) && !isInChallenge(getState())) {
-    const sentAt = getState().cursor.event;
-    resume(turn);
-    promptStore.set({ sentAt });
-  }
+  writeCommand('');
+  if (await sendCommands(client, text)) listenForReply(client, before);
 }
 
 /** Extends the text by the common prefix of all completions. A single completion is followed by a space. */

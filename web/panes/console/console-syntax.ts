@@ -1,10 +1,28 @@
-/** The console sends each command as a script line, so an error's example is a script line too. This rewrites it as what the user would type. */
+/** Bridges what's typed at the prompt and the script lines that it's sent as. */
 import { CONSOLE_TEXT } from '../../text/console.ts';
 
 /** Script verbs that people try as commands. zkCli has none of them. */
 const FAULT = /^(?:kill|crash|stop|start|restart|pause|resume|isolate|partition|cut|heal|mend|power-loss|wipe)\b/i;
 const EXAMPLE = /(?<=\n {2}For example: )(\S+): (.*)/;
+/** A word of zkCli, which may be quoted, or the end of a line. */
+const TOKEN = /(?:"[^"]*"|'[^']*')+|\S+|\n/g;
 
+/** Returns a command for each line. A quoted value, or the braces of a multi, can span several. */
+export function splitCommands(text: string): string[] {
+  const commands: string[] = [];
+  let start = 0;
+  for (const { 0: token, index } of text.matchAll(TOKEN)) {
+    if (token !== '\n') continue;
+
+    const command = text.slice(start, index).trim();
+    if (/^multi(?:read)?\b/.test(command) && !command.endsWith('}')) continue;
+    commands.push(command);
+    start = index;
+  }
+  return [...commands, text.slice(start).trim()].filter((command) => command !== '');
+}
+
+/** An error's example is a script line too, so this rewrites it as what the user would type. */
 export function rewriteErrorForConsole(error: string, command = ''): string {
   const [verb] = FAULT.exec(command) ?? [];
   if (verb !== undefined) return CONSOLE_TEXT.isFault(verb);

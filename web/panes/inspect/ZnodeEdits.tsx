@@ -7,7 +7,8 @@ import { useQuery } from '../../run/use-query.ts';
 import { getState, useStore } from '../../store/store.ts';
 import { ZNODE_CARD_TEXT as TEXT } from '../../text/inspect.ts';
 import type { EditCommand, ZnodeEdit } from '../../worker/znode.ts';
-import { ConsolePrompt, writeCommand } from '../console/Prompt.tsx';
+import { writeCommand } from '../console/commands.ts';
+import { ConsolePrompt } from '../console/Prompt.tsx';
 
 export interface StartedEdit extends EditCommand {
   readonly event: number;

@@ -1,4 +1,5 @@
 /** Picks the caption. Playback chooses its own, and a run that isn't playing describes the current step or event, or else the state. */
+import { isUsersRequest } from '../../../src/view/live/shown-steps.ts';
 import type { Step } from '../../../src/view/live/steps.ts';
 import { EVENTS_MAX } from '../../protocol/protocol.ts';
 import { isRunPlaying } from '../../store/playback.ts';
@@ -42,5 +43,5 @@ export function currentCaption(state: State): string {
 /** Whether the step is the user's own fault or request, which has no effect until the run continues. */
 function awaitsPlay({ facts, sequence }: Step): boolean {
   if (facts.kind === 'fault') return facts.actions[0].isByUser && !facts.actions[0].isRepair;
-  return facts.kind === 'request' && sequence.topic === 'request' && sequence.scripted === 0;
+  return facts.kind === 'request' && isUsersRequest(sequence);
 }

@@ -4,7 +4,7 @@
  */
 import type { Cursor } from '../../../src/view/frame.ts';
 import { timeOnCourse, type Course, type Position } from '../../../src/view/live/course.ts';
-import { isShown, type Pace } from '../../../src/view/live/shown-steps.ts';
+import { isShown, isUsersRequest, type Pace } from '../../../src/view/live/shown-steps.ts';
 import type { Step } from '../../../src/view/live/steps.ts';
 import type { CourseTarget } from '../../protocol/protocol.ts';
 import type { State } from '../../store/state.ts';
@@ -32,6 +32,8 @@ export interface Pacer {
   /** When the clock may leave that step; null once it has looked for the next one. */
   leavesAt: number | null;
   glide: Glide | null;
+  /** The requests that the user made up to this event play in real time. */
+  hurriedUntil: number;
 }
 
 /** What the clock does next: stay, wait for a course, be at a time on it or at its end, or run at a multiple of real time. */
@@ -56,7 +58,18 @@ const BACKOFF_MAX_US = 4_000_000;
 const FACTOR_MAX = 60;
 
 export function makePacer(): Pacer {
-  return { now: 0, caption: null, captionSince: 0, textSince: 0, waiting: null, passed: 0, step: null, leavesAt: 0, glide: null };
+  return {
+    now: 0,
+    caption: null,
+    captionSince: 0,
+    textSince: 0,
+    waiting: null,
+    passed: 0,
+    step: null,
+    leavesAt: 0,
+    glide: null,
+    hurriedUntil: 0,
+  };
 }
 
 /**
@@ -100,6 +113,17 @@ export function leaveCourse(pacer: Pacer): void {
   Object.assign(pacer, { glide: null, step: null, leavesAt: null });
 }
 
+/** Ends the slow motion of the requests that the user has made so far. */
+export function passRequests(pacer: Pacer, { cursor }: PacedView): void {
+  leaveCourse(pacer);
+  pacer.hurriedUntil = cursor.event;
+  if (pacer.caption?.isAboutState === false) pacer.caption = null;
+}
+
+function isHurried({ hurriedUntil }: Pacer, { sequence }: Step): boolean {
+  return isUsersRequest(sequence) && sequence.first <= hurriedUntil;
+}
+
 /** With `isStill`, for reduced motion, the clock jumps instead of gliding. */
 export function nextClockMove(pacer: Pacer, view: PacedView, isStill: boolean): ClockMove {
   const { live } = view;
@@ -107,7 +131,7 @@ export function nextClockMove(pacer: Pacer, view: PacedView, isStill: boolean): 
   const isSlow = isSlowReplay(view);
   const paceOf = (step: Step | null): Pace => ({ factor: 0, step: step && shownAs(step, isSlow) });
   const reached = findReachedStep(glide, view);
-  if (reached !== null && reached.event !== pacer.passed) {
+  if (reached !== null && reached.event !== pacer.passed && !isHurried(pacer, reached)) {
     const caption = stepCaption(reached, view, isSlow);
     if (!offerCaption(pacer, view, caption)) return { kind: 'hold', pace: paceOf(reached) };
     const holdMs = Math.max(CAPTION_MIN_MS, MS_PER_WORD * caption.text.split(' ').length);
