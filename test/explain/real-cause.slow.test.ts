@@ -8,6 +8,10 @@ import { earliestViolation, runToCompletion } from '../../src/explain/run-in-sli
 import { readBuiltInScenario } from '../../src/cli/io/scenario-input.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd, type RunOptions } from '../../src/simulation/run-scenario.ts';
+import { syncChoiceText } from '../../web/text/sync.ts';
+import { openSession } from '../../web/worker/perform-action.ts';
+import { moveTo } from '../../web/worker/seek.ts';
+import { activeBranch } from '../../web/worker/session.ts';
 import { zablab } from '../support/command-line.ts';
 import { LONE_LEADER } from '../support/lone-leader.ts';
 
@@ -111,4 +115,21 @@ test('a SNAP says so if releases send a TRUNC instead', async () => {
 
   expect(await story()).toContain('s2 with a SNAP (a full snapshot), where releases send a TRUNC');
   expect(await story('--bug', 'truncation-across-epochs')).toContain('s2 with a TRUNC');
+});
+
+test('a SNAP says so if releases send a DIFF instead, in the terminal and in Story', async () => {
+  // s3 misses an election, and more writes than the leader keeps in memory.
+  const text = `name: away
+ensemble: { commitLogCount: 5 }
+clients: [{ name: alice, servers: s2, timeout: 40s }]
+script: [until: all serving, alice: create /a, until: all has synced 1.2, kill: s3, until: s2 is leader, until: alice is connected,
+  { repeat: 8, do: [alice: set /a x] }, start: s3, until: all serving]`;
+  const story = async (...args: string[]) => (await zablab(['run', '-', '--level', 'story', ...args], { stdin: text })).out;
+
+  expect(await story()).toContain('s3 with a SNAP (a full snapshot), where releases send a DIFF\n');
+  expect(await story('--preset', '3.9.5')).toMatch(/s3 with a DIFF \(\d+ transactions\)\n/);
+
+  const session = openSession({ text, file: 'away.yaml' });
+  moveTo(session, { end: true });
+  expect(syncChoiceText(activeBranch(session).eventLog.live.syncs.at(-1)!)).toMatch(/^Releases send DIFF here/);
 });

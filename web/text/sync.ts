@@ -15,7 +15,7 @@ export function logReportText({ leader, learner, lastZxid }: LogReport): string 
 
 export const upToDateText = ({ leader, learner }: Sync): string => `${leader} tells ${learner} that it may serve clients (UPTODATE).`;
 
-export function syncChoiceText({ leader, learner, mode, reason, lastZxid, proposals }: Sync): string {
+export function syncChoiceText({ leader, learner, mode, releaseMode, reason, lastZxid, proposals }: Sync): string {
   const snap = `so ${leader} sends a full snapshot (SNAP).`;
   const extra = `${learner}’s log ends at ${zxidText(lastZxid)}, which ${leader} hasn’t committed`;
   return {
@@ -23,7 +23,7 @@ export function syncChoiceText({ leader, learner, mode, reason, lastZxid, propos
     behind: `${learner} is missing ${pluralize(proposals, 'transaction')}, so ${leader} sends ${proposals === 1 ? 'it' : 'them'} in a DIFF.`,
     extra: `${extra}, so ${leader} tells it to truncate (TRUNC).`,
     diverged: `${learner} has ${zxidText(lastZxid)}, but ${leader} doesn’t. TRUNC can’t cross epochs, ${snap}`,
-    unsafe: `Releases send TRUNC here, but that can be unsafe, so ${leader} sends ${learner} a full snapshot (SNAP).`,
+    unsafe: `Releases send ${releaseMode} here, but that can be unsafe, so ${leader} sends ${learner} a full snapshot (SNAP).`,
     'too-old': lastZxid <= 0 ? `${learner} has no data, ${snap}` : `${learner} is too far behind for a DIFF, ${snap}`,
     forced: `forceSnapshotSync is set, so ${leader} sends ${learner} a full snapshot (SNAP).`,
     mistaken: `${leader} sends ${learner} ${mode === 'DIFF' && proposals === 0 ? 'an empty' : 'a'} ${mode}, which doesn’t match how their logs differ.`,

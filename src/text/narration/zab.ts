@@ -118,12 +118,12 @@ export function describeElectionResult({ leader, round, how }: NoteOf<'elected'>
 
 /** Says how the leader synchronizes a learner, without the inputs to that decision. */
 export function describeSync(
-  { sid, mode, row, proposals, zxid, peerLastZxid, lastProcessedZxid, bytes }: NoteOf<'sync-plan'>,
+  { sid, mode, releaseMode, proposals, zxid, peerLastZxid, lastProcessedZxid, bytes }: NoteOf<'sync-plan'>,
   w: NameLookup,
 ): string {
   const start = `synchronizes ${w.server(sid)} with`;
   const transactions = pluralize(proposals, 'transaction');
-  const contrast = row === 'SYNC-17' ? ', where releases send a TRUNC' : '';
+  const contrast = releaseMode === undefined ? '' : `, where releases send a ${releaseMode}`;
   if (mode === 'SNAP') return `${start} a SNAP (${bytes === undefined ? 'a full snapshot' : byteSizeText(bytes)})${contrast}`;
   if (mode === 'TRUNC') return `${start} a TRUNC (back to ${w.zxid(zxid)}${proposals > 0 ? `, then ${transactions}` : ''})`;
   if (proposals > 0) return `${start} a DIFF (${transactions})`;

@@ -26,6 +26,7 @@ import { findSyncOutcome, isHistoryOnDisk, type SyncOutcome } from './sync-outco
  * equal, behind: the learner's log is the leader's, or the start of it.
  * extra: it ends in a transaction that the leader's history lacks.
  * diverged: the same, but TRUNC would have to cross into another epoch.
+ * unsafe: releases send a DIFF or a TRUNC, which `fixed` doesn't trust.
  * too-old: the leader can't replay its log from that far back.
  * mistaken: a DIFF or a TRUNC doesn't fit the logs, which takes a bug or a damaged disk.
  */
@@ -80,6 +81,8 @@ export interface Parcel {
 /** Its `event`, `at`, and `gap` are those of the moment in which the leader chose. */
 export interface Sync extends LogReport {
   readonly mode: SyncMode;
+  /** What ZooKeeper's releases send. */
+  readonly releaseMode: SyncMode;
   readonly reason: SyncReason;
   /** The learner's newest snapshot beforehand. */
   readonly snapshot: Zxid;
@@ -203,9 +206,9 @@ function plannedSync(ensemble: Ensemble, eventLog: EventLog, note: PlanNote): Sy
   const report = eventLog.live.reports.findLast((each) => each.node === learner?.node && each.leaderNode === leaderNode);
   if (report === undefined) return [];
 
-  const { mode, proposals } = note;
+  const { mode, releaseMode = mode, proposals } = note;
   const gap = findLogGap(ensemble, committedUpTo(eventLog, event), report);
-  const choice = { mode, reason: findReason(note, gap), proposals, parcel: plannedParcel(ensemble, eventLog, note) };
+  const choice = { mode, releaseMode, reason: findReason(note, gap), proposals, parcel: plannedParcel(ensemble, eventLog, note) };
   const snapshot = newestSnapshot(ensemble, report.node);
   return [{ ...report, event, at, gap, ...choice, snapshot, sent: null, sealed: null, released: null, end: null }];
 }
@@ -222,10 +225,13 @@ function plannedParcel(ensemble: Ensemble, eventLog: EventLog, { zxid, proposals
   return { header, count: proposals, ends: [...ends].map((end) => parcelEntry(eventLog, end)) };
 }
 
-function findReason({ mode, row, proposals, peerLastZxid, maxCommittedLog }: PlanNote, { extra, missing }: LogGap): SyncReason {
+function findReason(note: PlanNote, { extra, missing }: LogGap): SyncReason {
+  const { mode, releaseMode, row, proposals, peerLastZxid, maxCommittedLog } = note;
   if (mode === 'TRUNC') return extra.length > 0 ? 'extra' : 'mistaken';
   if (mode === 'DIFF' && (extra.length > 0 || countZxids(missing) > proposals)) return 'mistaken';
   if (mode === 'DIFF') return proposals > 0 ? 'behind' : 'equal';
+  if (row === 'SYNC-07' && releaseMode !== undefined) return 'unsafe';
+
   const reason = SNAP_REASONS[row] ?? 'unknown';
   return reason === 'too-old' && peerLastZxid > maxCommittedLog ? 'unknown' : reason;
 }

@@ -55,6 +55,8 @@ export type ZabFact =
       readonly proposals: number; // number of committed proposals queued
       /** Whether the learner had a transaction of an earlier epoch, and the leader's epoch is 2 or later. */
       readonly withData: boolean;
+      /** What ZooKeeper's releases send instead, if that differs. */
+      readonly releaseMode?: SyncMode;
       /** Size of the snapshot of a SNAP, if it's large (`sizeFieldIfLarge`). */
       readonly bytes?: number;
     }
