@@ -12,6 +12,24 @@ import { SESSION_PROMISES } from '../properties/session-promises.ts';
 import { EXCEPTIONS } from '../properties/exceptions.ts';
 import { INVARIANT_NAMES } from '../../src/properties/names.ts';
 
+/** The tests are in test/properties: liveness.test.ts, stuck.test.ts, failure-cause.test.ts, and `boundaries`. */
+const ORDINARY_CAUSES = `The checks of progress also allow for how ZooKeeper works:
+
+| ID | Excused | Only if |
+| --- | --- | --- |
+| I-LIVE | Missing the shorter time limit, but never the full one | There are two voters, a server exits or gives up its role, the votes are split or outdated, or a voter may have accepted the next epoch already |
+| I-LIVE, I-STUCK | A late election | TCP's backoff holds up votes |
+| I-STUCK | Any wait | The scenario's network is lossy or too slow for its tick, or the run has \`hardware\` or a real server |
+| I-STUCK | An unanswered request | Something holds up its client, its server, a quorum, or an old voter whose ack it needs, or it's queued behind others that are being answered |
+| I-STUCK | No leader | Something holds up a running server or the network, or a member list was edited |
+| I-STUCK | A server that doesn't join | Something holds up its votes, it waits out a silent connection, or the leader isn't among its voters |
+| I-CAUSE | A lost role | The server hadn't begun to work with a leader, has lost its leader or quorum, has an outdated epoch or configuration, or has used up its zxids |
+| I-CAUSE | An exit | The server was stopped, refused to start, or got a TRUNC that it needs but can't carry out |
+| I-CAUSE | A lost or refused connection | Its session has ended or moved, its server doesn't serve clients or is behind, or the client's own request ended it |
+| I-CAUSE | A timeout | A proposed voter is missing, although it was running, or hadn't timed out, at the proposal |
+| I-CAUSE | An error such as NOTREADONLY or NEWCONFIGNOQUORUM | The connection, the settings, or the ensemble's state calls for it |
+`;
+
 const FIX_PREMISES = `## What Zablab's fixes assume
 
 I-PREM reports a dangerous state before further faults have turned it into harm. It checks each of these facts only while every server has the fix that relies on it.
@@ -217,5 +235,6 @@ export function invariantsPage(): string {
       ['ID', 'Excused', 'Only if'],
       EXCEPTIONS.map(([id, excused, onlyIf]) => [id, excused, onlyIf]),
     )}`,
+    ORDINARY_CAUSES,
   ].join('\n');
 }

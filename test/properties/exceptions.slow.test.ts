@@ -56,6 +56,23 @@ test.for([
   }
 });
 
+test('only a local session that cannot be upgraded excuses EPHEMERALONLOCALSESSION', () => {
+  const isReported = (settings: string): boolean =>
+    violation(
+      'I-CAUSE',
+      script(['alice: set /a 1', 'alice: set /a 2'], `ensemble: { ${settings} }`),
+      failsWith('EPHEMERALONLOCALSESSION'),
+    ) !== null;
+  const local = 'localSessionsEnabled: true';
+  expect(['', `${local}, localSessionsUpgradingEnabled: true`, local].map(isReported)).toEqual([true, true, false]);
+});
+
+test('a learner may leave over an older configuration only if its own is outdated', () => {
+  const leaves = { type: 'left-role', role: 'FOLLOWING', why: 'config-older', operands: [] };
+  const alteration = change('delivered', ({ txn }) => (JSON.stringify(txn.body).includes('"/b"') ? [{}, leaves] : {}));
+  expect(violation('I-CAUSE', script(['alice: create /b']), alteration)).toMatchObject({ kind: 'lost-role' });
+});
+
 test("a stopped tracker's expiry doesn't justify a close", () => {
   const asLate = change('session-expired', () => ({ isLate: true }));
   expect(JSON.stringify(violation('I-REF', script(['kill: alice', 'wait: 15s']), asLate))).toContain('unasked-close');

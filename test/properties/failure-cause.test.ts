@@ -6,6 +6,7 @@ import { makeClientOptions, makeEnsembleSpec, ZOO_DEFAULTS, type EnsembleSpec, t
 import type { WorldReader } from '../../src/properties/fact.ts';
 import type { PropertyId } from '../../src/properties/catalog.ts';
 import type { ErrorCode } from '../../src/zookeeper/server/protocol.ts';
+import type { LeaveReason } from '../../src/zookeeper/zab/note.ts';
 import { makeMajority } from '../../src/zookeeper/zab/quorum-verifier.ts';
 import {
   broadcast,
@@ -64,20 +65,20 @@ const act = (type: 'stop' | 'pause', node: number): Step =>
 const fault = act('pause', 0);
 const leaves = (node: number): Step =>
   by(node, { type: 'left-role', role: 'FOLLOWING', why: 'leader-lost', operands: [] }, { type: 'state', state: 'LOOKING', epoch: 1 });
-const stepsDown = by(
-  0,
-  { type: 'left-role', role: 'LEADING', why: 'no-quorum', operands: [] },
-  { type: 'state', state: 'LOOKING', epoch: 1 },
-);
-const drops = (why: 'eof' | 'reset' | 'moved' | 'read-timeout'): Step =>
+const stepsDownFor = (why: LeaveReason): Step =>
+  by(0, { type: 'left-role', role: 'LEADING', why, operands: [] }, { type: 'state', state: 'LOOKING', epoch: 1 });
+const stepsDown = stepsDownFor('no-quorum');
+const drops = (why: 'eof' | 'reset' | 'moved' | 'read-timeout' | 'xid-out-of-order'): Step =>
   by(CLIENT, { type: 'client-state', state: 'CONNECTING', session: 'S', server: 1, why });
 const fails = (error: ErrorCode): Step => by(CLIENT, returned(z(1, 0), { error }));
 const expires = by(0, { type: 'session-expired', session: 'S' });
 const opens = by(CLIENT, { type: 'client-state', state: 'CONNECTING', session: '', server: null, why: 'opened' });
 const calls = by(CLIENT, { type: 'client-invoked', call: 1, operation: { op: 'whoAmI' } });
 const config = { version: z(1, 1), lines: '', servers: [], verifier: makeMajority([1, 2]) };
-const reconfig = (counter: number) =>
-  makeTxn(z(1, counter), { body: { type: 'setData', path: '/zookeeper/config', data: null, version: -1, config } });
+const reconfig = (counter: number, verifier = config.verifier) =>
+  makeTxn(z(1, counter), {
+    body: { type: 'setData', path: '/zookeeper/config', data: null, version: -1, config: { ...config, verifier } },
+  });
 
 test.for<[kind: string, what: string, cause: Step, failure: readonly Step[]]>([
   ['lost-role', 'a follower leaves its leader', fault, [leaves(1)]],
@@ -199,10 +200,12 @@ test('I-CAUSE blames invalid credentials only for a reset, and only on the handl
 });
 
 const withSettings = (server: EnsembleSpec['server']) => ({ spec: makeEnsembleSpec({ clients: [makeClientOptions('c1')], server }) });
-const turnedAway = [drops('moved'), by(CLIENT, connects, { type: 'client-attempt-failed', server: 1, why: 'eof' })];
+const turnedAway = [drops('moved'), by(CLIENT, connects), by(CLIENT, { type: 'client-attempt-failed', server: 1, why: 'eof' })];
 
 test.for<[what: string, kind: string, steps: readonly Step[], outside: EnsembleSpec['server'], inside: EnsembleSpec['server']]>([
   ['THROTTLEDOP', 'refused', [fails('THROTTLEDOP')], { requestThrottleMaxRequests: 1 }, { throttledOpWaitTimeMs: 1 }],
+  ['a read timeout', 'disconnected', [drops('read-timeout')], { throttledOpWaitTimeMs: 1 }, { requestThrottleMaxRequests: 1 }],
+  ['a reply out of order', 'disconnected', [drops('xid-out-of-order')], { requestThrottleMaxRequests: 1 }, { enableEagerACLCheck: true }],
   ['a slow reply', 'delayed', slowReply, { throttledOpWaitTimeMs: 1 }, { requestThrottleMaxRequests: 1 }],
   ['a refused connection', 'turned-away', turnedAway, { maxCnxns: 4 }, { maxCnxns: 3 }],
   ['a refused connection', 'turned-away', turnedAway, { maxClientCnxns: 4 }, { maxClientCnxns: 3 }],
@@ -213,6 +216,126 @@ test.for<[what: string, kind: string, steps: readonly Step[], outside: EnsembleS
 test("I-CAUSE doesn't accept THROTTLEDOP for the end of a session", () => {
   const close = by(CLIENT, returned(z(1, 0), { error: 'THROTTLEDOP', operation: { op: 'closeSession' } }));
   expect(outcome('I-CAUSE', [close], withSettings({ throttledOpWaitTimeMs: 1 }))).toBe('refused');
+});
+
+const dies = (node: number): Step => by(node, { type: 'node-down', how: 'kill', why: '' });
+const enters = (node: number, zabState: 'DISCOVERY' | 'SYNCHRONIZATION'): Step => by(node, { type: 'zab-state', zabState });
+const followsAgain = by(1, { type: 'accepted-epoch', epoch: 1 }, { type: 'state', state: 'FOLLOWING', epoch: 1 });
+const refusesToStart = (node: number): Step => by(node, { type: 'refused-to-start', why: 'corrupt-log', operands: [] });
+const stopsServing = (node: number): Step => by(node, { type: 'serving', serving: false });
+const sendsTooMuch = (session: string): Step => by(1, { type: 'request-too-long', session, bytes: 2, limit: 1 });
+const hasSeen = (counter: number): Step =>
+  by(1, { type: 'connect-refused-newer-zxid', session: 'S', lastZxidSeen: z(1, counter), lastProcessedZxid: z(1, 1) });
+const moves = (session: string): Step => by(0, { type: 'session-moved', session, owner: 1, by: 2 });
+const abandonsAttempt = [by(CLIENT, { type: 'client-attempt-failed', server: 2, why: 'closed' }), wait(SECONDS)];
+const proposesVoters = (...sids: number[]): Step => by(0, broadcast(reconfig(1, makeMajority(sids))));
+const connectsAs = (why: 'established-read-only' | 'established'): Step =>
+  by(CLIENT, { type: 'client-state', state: 'CONNECTED', session: 'S', server: 1, why });
+const failsToAdd = (sid: number): Step => {
+  const newMembers = [1, sid].map((each) => `server.${each}=s${each}:2888:3888;2181`).join(',');
+  const operation = { op: 'reconfig', joiningServers: null, leavingServers: null, newMembers, curConfigId: -1 } as const;
+  return by(CLIENT, returned(z(1, 0), { error: 'NEWCONFIGNOQUORUM', operation }));
+};
+
+/** Returns the steps with the value that's no excuse, and then with the one that is. */
+const differingIn = <T>(outside: T, inside: T, steps: (value: T) => Step[]): [Step[], Step[]] => [steps(outside), steps(inside)];
+
+test.for<[what: string, kind: string, outside: readonly Step[], inside: readonly Step[]]>([
+  [
+    'a learner leaves a working leader only before it synchronizes',
+    'lost-role',
+    ...differingIn('SYNCHRONIZATION' as const, 'DISCOVERY', (phase: 'DISCOVERY' | 'SYNCHRONIZATION') => [
+      followsAgain,
+      enters(1, phase),
+      leaves(1),
+    ]),
+  ],
+  ['a leader gives up only before it serves', 'lost-role', ...differingIn(1, 0, (node) => [enters(node, 'DISCOVERY'), stepsDown])],
+  ['a follower leaves only if its own leader is gone', 'lost-role', ...differingIn(2, 0, (node) => [dies(node), leaves(1)])],
+  [
+    'a leader steps down only for the loss of its quorum',
+    'lost-role',
+    ...differingIn([2], [1, 2], (nodes) => [wait(5 * SECONDS), ...nodes.map(dies), stepsDown]),
+  ],
+  [
+    'a leader steps down only for an epoch that is newer',
+    'lost-role',
+    ...differingIn(1, 2, (epoch) => [by(2, { type: 'accepted-epoch', epoch }), stepsDownFor('epoch-older')]),
+  ],
+  ...(['counter-exhausted', 'processor-failed'] as const).map((why): [string, string, Step[], Step[]] => [
+    `a leader steps down (${why}) only after its last zxid`,
+    'lost-role',
+    ...differingIn(2, 1, (left) => [by(0, broadcast(makeTxn(z(1, ZOO_DEFAULTS.maxCounter - left)))), stepsDownFor(why)]),
+  ]),
+  ['a server exits only if it was stopped itself', 'exit', ...differingIn(2, 1, (node) => [act('stop', node), exits])],
+  ['a server exits only if it refused to start itself', 'exit', ...differingIn(2, 1, (node) => [refusesToStart(node), exits])],
+  [
+    'a connection ends only with its own session',
+    'disconnected',
+    ...differingIn('T', 'S', (session) => [by(0, { type: 'session-expired', session }), drops('eof')]),
+  ],
+  [
+    'a connection ends only with its own server',
+    'disconnected',
+    ...differingIn(2, 1, (node) => [dies(node), wait(MINUTE), ...answered, drops('eof')]),
+  ],
+  ['a connection ends only for its own long request', 'disconnected', ...differingIn('T', 'S', (id) => [sendsTooMuch(id), drops('eof')])],
+  [
+    'a connection ends only if its own session has moved',
+    'disconnected',
+    ...differingIn('T', 'S', (id) => [...abandonsAttempt, moves(id), drops('eof')]),
+  ],
+  [
+    'a server refuses a client only if it is behind',
+    'turned-away',
+    ...differingIn(1, 2, (counter) => turnedAway.toSpliced(2, 0, hasSeen(counter))),
+  ],
+  [
+    "a server refuses a client only if it isn't serving itself",
+    'turned-away',
+    ...differingIn(2, 1, (node) => [stopsServing(node), ...turnedAway]),
+  ],
+  [
+    'a client gives up only after its session timeout',
+    'gave-up',
+    ...differingIn(0, 2, (seconds) => [
+      fault,
+      drops('eof'),
+      wait(seconds * SECONDS),
+      by(CLIENT, { type: 'client-expired', session: 'S', by: 'client' }),
+    ]),
+  ],
+  [
+    'a write fails with NOTREADONLY only on a read-only connection',
+    'refused',
+    [connectsAs('established'), fails('NOTREADONLY')],
+    [connectsAs('established-read-only'), fails('NOTREADONLY')],
+  ],
+  [
+    'a reconfiguration lacks a quorum only with an unknown voter',
+    'refused',
+    ...differingIn(2, 4, (sid) => [wait(SECONDS), failsToAdd(sid)]),
+  ],
+  [
+    'requests wait for a proposed voter only if it is missing',
+    'disconnected',
+    ...differingIn(2, 3, (sid) => [proposesVoters(1, sid), dies(2), wait(2 * MINUTE), ...answered, drops('read-timeout')]),
+  ],
+  [
+    'requests wait for a proposed voter only if it was there at the proposal',
+    'disconnected',
+    ...differingIn(4, 3, (sid) => [proposesVoters(1, sid), dies(2), wait(2 * MINUTE), ...answered, drops('read-timeout')]),
+  ],
+])('I-CAUSE accepts that %s', ([, kind, outside, inside]) => {
+  expect([outcome('I-CAUSE', outside), outcome('I-CAUSE', inside)]).toEqual([kind, null]);
+});
+
+test('I-CAUSE lets only the leader refuse clients under leaderServes=no', () => {
+  const refusedBy = (server: number): string | null => {
+    const attempt = by(CLIENT, { ...connects, server }, { type: 'client-attempt-failed', server, why: 'eof' });
+    return outcome('I-CAUSE', [drops('moved'), attempt], {}, { leaderServes: false });
+  };
+  expect([1, 0].map(refusedBy)).toEqual(['turned-away', null]);
 });
 
 const readOnly = (node: number, serving = true): Step => by(node, { type: 'read-only', serving });

@@ -120,6 +120,21 @@ describe('I-LIVE', () => {
     expect(verdictOf(run, 'I-LIVE')).toBe('no-leader');
   });
 
+  test('waives the shorter deadline if there are only two voters, or a server gives up its role', () => {
+    const verdicts = (servers: number, ...roles: readonly ('FOLLOWING' | 'LOOKING')[]): string[] => {
+      const run = makeNotedRun({ servers, live: { withinUs: 10_000_000, electionUs: 1_000_000 } });
+      say(run, -1, calm);
+      for (const state of roles) say(run, 0, { type: 'state', state, epoch: 1 });
+      return [2_000_000, 10_000_000].map((us) => {
+        wait(run, us);
+        return verdictOf(run, 'I-LIVE');
+      });
+    };
+    expect(verdicts(2)).toEqual(['not-exercised', 'no-leader']);
+    expect(verdicts(3, 'FOLLOWING', 'LOOKING')).toEqual(['not-exercised', 'no-leader']);
+    expect(verdicts(3, 'LOOKING')).toEqual(['no-leader', 'no-leader']);
+  });
+
   test('waives the shorter deadline if a server exits after faults stop, because others may wait for it', () => {
     const run = running({ live: { withinUs: 10_000_000, electionUs: 1_000_000 } });
     for (const node of [0, 1, 2])
@@ -202,6 +217,29 @@ describe('I-LIVE', () => {
     wait(run, 2_000_000);
     expect(verdictOf(run, 'I-LIVE')).toBe('not-exercised');
     expect(run.checker.state.live.excuse).toBe('refused-to-start');
+  });
+
+  test.for<[string, EventNote]>([
+    ['refuses to start', { type: 'refused-to-start', why: 'corrupt-log', operands: [] }],
+    ['exits', { type: 'node-down', how: 'exit', why: 'processor-failed' }],
+  ])('is still checked when the leader %s and the rest are a quorum', ([, note]) => {
+    const run = running({ live });
+    say(run, -1, calm);
+    say(run, 0, note);
+    wait(run, 2_000_000);
+    expect(violatedOperands(run, 'I-LIVE')).toMatchObject({ sids: [2, 3] });
+  });
+
+  test('is still checked once every edited member list is the same', () => {
+    const verdictAfterEditing = (...nodes: number[]): string => {
+      const run = running({ live });
+      for (const node of nodes) say(run, node, { type: 'members-given', voters: [1, 2, 3] });
+      say(run, -1, calm);
+      say(run, 0, { type: 'zab-state', zabState: 'ELECTION' });
+      wait(run, 2_000_000);
+      return verdictOf(run, 'I-LIVE');
+    };
+    expect([verdictAfterEditing(0, 1), verdictAfterEditing(0, 1, 2)]).toEqual(['not-exercised', 'no-leader']);
   });
 
   test('is violated when a client gets a read timeout after the ensemble is stable', () => {

@@ -14,10 +14,11 @@ const { id: UNANIMOUS } = addCustomMutation(
 );
 
 /** Alice is on the follower s1, and s3 leads. */
-function report(lines: string, mutations: string[] = []) {
+function report(lines: string, mutations: string[] = [], head = '', settings = '') {
   const text = `name: test
 check: I-STUCK
-ensemble: { tickTime: 200ms, syncLimit: 15, maxNotificationInterval: 1s }
+${head}
+ensemble: { tickTime: 200ms, syncLimit: 15, maxNotificationInterval: 1s, ${settings} }
 clients: [{ name: alice, servers: s1, timeout: 4s }]
 script: [until: all serving, alice: create /a, ${lines}]`;
   return runToEnd(openRun(parseScenario(text, 'test.yaml'), { mutations })).properties.find(({ id }) => id === 'I-STUCK');
@@ -37,6 +38,44 @@ test.for([
     operands: { client: 'alice', sid: 1 },
   });
   expect(report(`${fault}, ${WRITE}`)?.violation).toBeNull();
+});
+
+test.for(['pause: s1', 'cut: s1 > s3', 'cut-off: alice', 'disk: { server: s1, slow: 10 }', 'hold: { type: ACK, from: s1 }'])(
+  'a request must be answered once "%s" has ended',
+  (fault) => {
+    const lines = `pause: s2, { alice: set /a 1, async: true }, { ${fault}, for: 200ms }, wait: 1800ms`;
+    expect(report(lines, [UNANIMOUS])?.violation).toMatchObject({ kind: 'unanswered' });
+  },
+);
+
+test.for([
+  ['network: { loss: 0.1% }', 'network: { loss: 0% }'],
+  ['network: { latency: 45ms }', 'network: { latency: 5ms }'],
+])('"%s" excuses a whole run, but "%s" does not', (heads) => {
+  const kinds = heads.map((head) => report(`pause: s2, ${WRITE}`, [UNANIMOUS], head)?.violation?.kind);
+  expect(kinds).toEqual([undefined, 'unanswered']);
+});
+
+test.for([
+  ['syncLimit: 1', undefined],
+  ['syncLimit: 14', 'unanswered'],
+])('after a restart with "%s", a stuck request is reported as %s', ([setting, kind]) => {
+  const lines = `restart: { server: s2, ${setting} }, until: all serving, until: alice is connected, pause: s2, ${WRITE}`;
+  expect(report(lines, [UNANIMOUS])?.violation?.kind).toBe(kind);
+});
+
+test.for([
+  ['pause: s2', undefined],
+  ['{ pause: s2, for: 1s }', 'no-leader'],
+  ['restart: { server: s2, voters: [s1, s2, s3] }', undefined],
+  ['restart: s2', 'no-leader'],
+])('after "%s", a stuck election is reported as %s', ([line, kind]) => {
+  expect(report(`kill: alice, kill: s3, ${line}, wait: 20s`, [UNANIMOUS])?.violation?.kind).toBe(kind);
+});
+
+test('a limit on requests excuses no wait while nothing else is answered', () => {
+  const { violation } = report(`pause: s2, ${WRITE}`, [UNANIMOUS], '', 'request_throttle_max_requests: 5')!;
+  expect(violation).toMatchObject({ kind: 'unanswered' });
 });
 
 test('a quorum must elect a leader while the other server stays down', () => {
