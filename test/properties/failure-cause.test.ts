@@ -227,7 +227,7 @@ const sendsTooMuch = (session: string): Step => by(1, { type: 'request-too-long'
 const hasSeen = (counter: number): Step =>
   by(1, { type: 'connect-refused-newer-zxid', session: 'S', lastZxidSeen: z(1, counter), lastProcessedZxid: z(1, 1) });
 const moves = (session: string): Step => by(0, { type: 'session-moved', session, owner: 1, by: 2 });
-const abandonsAttempt = [by(CLIENT, { type: 'client-attempt-failed', server: 2, why: 'closed' }), wait(SECONDS)];
+const abandonsAttempt = [stopsServing(2), by(CLIENT, { type: 'client-attempt-failed', server: 2, why: 'refused' }), wait(SECONDS)];
 const proposesVoters = (...sids: number[]): Step => by(0, broadcast(reconfig(1, makeMajority(sids))));
 const connectsAs = (why: 'established-read-only' | 'established'): Step =>
   by(CLIENT, { type: 'client-state', state: 'CONNECTED', session: 'S', server: 1, why });

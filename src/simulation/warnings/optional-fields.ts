@@ -34,6 +34,7 @@ const OPTIONAL_FIELDS: Readonly<Record<OptionalField, true>> = {
   'session-expired isLate': true,
   'snapshot-installed bytes': true,
   'sync-plan bytes': true,
+  'sync-plan releaseMode': true,
 };
 
 export function isOptionalField(note: string, field: string): boolean {
