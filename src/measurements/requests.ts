@@ -9,6 +9,7 @@ import { noZxid, type Zxid } from '../base/zxid.ts';
 import { clientRefAt } from '../ensemble/memory.ts';
 import type { EventRecord, World } from '../kernel/world.ts';
 import { errorOf } from '../zookeeper/client/sequence.ts';
+import { isRegistrationCall } from '../zookeeper/client/registration.ts';
 import { isWorkloadCall } from '../zookeeper/client/workload.ts';
 import { isWrite, type ErrorCode } from '../zookeeper/server/protocol.ts';
 import { addConfirmedWrite } from './lost-writes.ts';
@@ -74,7 +75,7 @@ export function followRequests(state: MeasurementState, world: World, note: Even
   if (!('call' in note)) return;
   const request = pendingRequest(state, record.node, note.call);
   if (request !== undefined) onProgress(state, record, request, note);
-  else if (state.changes !== null && note.type === 'client-invoked' && note.operation.op !== 'closeSession')
+  else if (state.changes !== null && note.type === 'client-invoked' && isCounted(note))
     beginRequest(state, record, { workload: NO_WORKLOAD, call: note.call, isWrite: isWrite(note.operation), lateUs: 0 });
 }
 
@@ -138,6 +139,11 @@ export function endRequest(state: MeasurementState, { at }: EventRecord, pending
   countEnded(tally, client, request, ending, at);
   updateWait(state, tally, client, request, ending, at);
   state.samples = addSample(state.samples, request);
+}
+
+/** Closing a session and registering in one aren't work that the client was asked to do. */
+function isCounted({ call, operation }: Extract<EventNote, { readonly type: 'client-invoked' }>): boolean {
+  return operation.op !== 'closeSession' && !isRegistrationCall(call);
 }
 
 /** The name under which the request that was just submitted is also measured; null unless its workload has several commands. */

@@ -1,5 +1,6 @@
 /** Edits a scenario's text to change the size of its ensemble, or to add clients. */
 import { isMap, isSeq, parseDocument, stringify, type Document } from 'yaml';
+import { withClientName } from '../zookeeper/client/workload.ts';
 import { isDemonstration } from './demonstration.ts';
 
 /** Keys that describe or predict the run with the old size. */
@@ -63,6 +64,16 @@ export function addSpareClients(text: string, taken: readonly string[]): string 
   const numbered = Array.from({ length: taken.length + SPARES_ADDED }, (_, i) => `client${i + 1}`);
   const names = [...SPARE_NAMES, ...numbered].filter((name) => !taken.includes(name)).slice(0, SPARES_ADDED);
   if (!isSeq(document.get('clients'))) document.set('clients', document.createNode([]));
-  for (const name of names) document.addIn(['clients'], document.createNode({ name, start: 'none' }, { flow: true }));
+
+  const registers = findGroupPath(document);
+  const settings = { ...(registers !== undefined && { registers }), start: 'none' };
+  for (const name of names) document.addIn(['clients'], document.createNode({ name, ...settings }, { flow: true }));
   return document.toString({ lineWidth: 0 });
+}
+
+/** Returns the path at which the last client that registers does so under its own name, so that new clients can join it. */
+function findGroupPath(document: Document): string | undefined {
+  const clients = document.get('clients');
+  const paths = (isSeq(clients) ? clients.items : []).map((client) => (isMap(client) ? client.get('registers') : undefined));
+  return paths.filter((path) => typeof path === 'string').findLast((path) => withClientName(path, '') !== path);
 }

@@ -49,7 +49,7 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test('a phone’s first screen offers Story and the demonstrations, and no card covers their picture', { tags: ['full'] }, async () => {
-    const page = await open('#s=basics/live-ensemble', PHONE);
+    const page = await open('#s=basics/live-group', PHONE);
     await page.getByRole('tab', { name: 'Story' }).waitFor();
     await button(page, /^Follow a demonstration/).tap();
     await page.getByRole('menuitem', { name: 'An election' }).tap();

@@ -216,7 +216,7 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test('memory during an hour of the default traffic', { timeout: 1_200_000 }, async () => {
-    const page = await bench.openWindow('#s=basics/live-ensemble');
+    const page = await bench.openWindow('#s=basics/live-group');
     page.setDefaultTimeout(120_000);
     await showAllPanes(page);
     await chooseSpeed(page, /^60 s/);

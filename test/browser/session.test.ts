@@ -11,7 +11,7 @@ import { frameAt } from '../../web/worker/frame.ts';
 import { ALL, eventOf, NOTHING, scenarioText, sessionAt } from '../web/moment.ts';
 
 test('the stored default scenario matches its parsed YAML', async () => {
-  const name = 'basics/live-ensemble';
+  const name = 'basics/live-group';
   const scenario = parseScenario(scenarioText(name), `${name}.yaml`);
   // The stored scenario has no source positions.
   const { placeOf, keyPlaceOf, errorAt } = DEFAULT_SCENARIO;

@@ -2,6 +2,7 @@
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { DEFAULT_ADDRESS } from '../../web/store/route.ts';
 import { everyNth } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
@@ -14,6 +15,7 @@ import {
   atEvent,
   currentSentence,
   dropText,
+  glimpse,
   saveScreenshot,
   titled,
   eventOf,
@@ -110,8 +112,8 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test('a fresh page plays a kill, and then a start, to a rest that shows what each did', async () => {
-    const page = await openFast('#s=basics/live-ensemble&seed=1&e=740', { viewport: LAPTOP.viewport });
-    await atEvent(page, 740);
+    const page = await openFast('#s=basics/live-group&seed=1&e=882', { viewport: LAPTOP.viewport });
+    await atEvent(page, 882);
     await button(page, 'Kill the leader').click();
     await server(page, 's3', 'Down').waitFor();
     await page.getByRole('button', { name: 'Play', exact: true }).click();
@@ -133,6 +135,20 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.story-open[data-lasting]').waitFor();
     await expect.poll(() => textsInView(page, `[data-action], ${ARROW_ROWS}`).then(String)).toMatch(/You started s3.*DIFF.*UPTODATE/);
     expect(await region(page, 'Result').count()).toBe(0);
+  });
+
+  test('on the first screen, clicks alone show znodes that survive a failover, and one that ends with its session', async () => {
+    const page = await openFast(DEFAULT_ADDRESS, { viewport: LAPTOP.viewport });
+    const members = page.locator('.znode[data-kind=ephemeral]');
+    await button(page, 'Kill the leader').click();
+    await server(page, 's3', 'Down').waitFor();
+    await latestResult(page).or(storyRows(page).getByText('takes over')).first().waitFor();
+    await expect.poll(() => members.allTextContents()).toEqual(['alice', 'bob'].map((name) => expect.stringContaining(`owned by ${name}`)));
+
+    await button(page, 'Kill bob').click();
+    await glimpse(page, '.znode', 'its session expires in');
+    await storyRows(page).getByText('bob’s session expires, so ZooKeeper deletes /online/bob.').waitFor();
+    await expect.poll(() => members.count()).toBe(1);
   });
 
   test('a kill whose election has more rows keeps them all in view too', async () => {

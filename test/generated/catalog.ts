@@ -49,7 +49,7 @@ export const QUICK_FILES: Readonly<Record<string, Generator>> = {
   'web/pages/home/opening.generated.json': json(homeOpening),
   'web/pages/hunt/rules.generated.json': json(editableRules),
   'web/worker/home/alices-note.generated.json': json(() => parsedScenario(HOME_SCENARIO_ID)),
-  'web/worker/live-ensemble.generated.json': json(() => parsedScenario('basics/live-ensemble')),
+  'web/worker/live-group.generated.json': json(() => parsedScenario('basics/live-group')),
   'README.md': () => readmeWithFigures(readFileSync('README.md', 'utf8'), readMeasurements()),
   'docs/api.md': marked(apiPage),
   'docs/benchmarks.md': marked(() => benchmarksPage(readMeasurements())),

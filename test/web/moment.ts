@@ -29,7 +29,7 @@ export function eventOf(session: Session): Extract<Inspection, { readonly kind: 
 
 /** Returns one server's tree, or all servers' for node -1. */
 export function treeOf(session: Session, node: number, request: Partial<TreeRequest> = {}): TreeViewModel {
-  return treeViewModel(session.cursor.ensemble, activeBranch(session).eventLog, {
+  const whole = {
     node,
     opened: [],
     closed: [],
@@ -39,7 +39,8 @@ export function treeOf(session: Session, node: number, request: Partial<TreeRequ
     matches: [],
     pinned: [],
     ...request,
-  });
+  };
+  return treeViewModel(session.cursor.ensemble, activeBranch(session).eventLog, whole, session.time);
 }
 
 export function scenarioText(id: string): string {

@@ -1,5 +1,5 @@
 /** Loads the built-in scenarios. The default one comes with the page, so that the first frame doesn't wait for the others. */
-import liveEnsemble from '../../scenarios/basics/live-ensemble.yaml?raw';
+import liveGroup from '../../scenarios/basics/live-group.yaml?raw';
 import { createStore } from '../browser/create-store.ts';
 import { readIncludedScenarios } from '../store/included.ts';
 import { NO_LIBRARY_NOTICE } from '../text/notices.ts';
@@ -11,7 +11,7 @@ export const libraryStore = createStore({ isLoaded: false });
 let loading: Promise<void> | undefined;
 
 export function loadDefaultScenario(): void {
-  fillLibrary({ 'scenarios/basics/live-ensemble.yaml': liveEnsemble });
+  fillLibrary({ 'scenarios/basics/live-group.yaml': liveGroup });
 }
 
 export function loadLibrary(): Promise<void> {

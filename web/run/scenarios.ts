@@ -30,7 +30,10 @@ script:
 `,
 );
 
-const PREFERRED = EMBEDDED === null ? ['basics/live-ensemble', INTRODUCTION] : [INTRODUCTION];
+/** The workbench opens with the first. Links and saved work still name the second, which it used to open with. */
+const LIVE_SCENARIOS = ['basics/live-group', 'basics/live-ensemble'];
+
+const PREFERRED = EMBEDDED === null ? [...LIVE_SCENARIOS, INTRODUCTION] : [INTRODUCTION];
 
 let scenarios: readonly LibraryScenario[] = [BUILT_IN];
 
@@ -50,6 +53,10 @@ export function libraryScenarios(): readonly LibraryScenario[] {
 
 export function defaultScenario(): LibraryScenario {
   return PREFERRED.flatMap((id) => scenarios.filter((scenario) => scenario.id === id))[0] ?? scenarios[0] ?? BUILT_IN;
+}
+
+export function liveScenarios(): LibraryScenario[] {
+  return scenarios.filter(({ id }) => LIVE_SCENARIOS.includes(id));
 }
 
 export function findScenario(id: string): LibraryScenario | null {

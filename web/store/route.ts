@@ -29,7 +29,7 @@ export const HOME_PAGE = '#';
 export const WORKBENCH: Route = { page: 'workbench', id: '' };
 
 /** The address of the default scenario. */
-export const DEFAULT_ADDRESS = '#s=basics/live-ensemble';
+export const DEFAULT_ADDRESS = '#s=basics/live-group';
 
 /** The word after `#`. The first entry for a page is the one that we write, and the others keep older links working. */
 const PAGE_SLUGS: readonly (readonly [string, SitePage])[] = [

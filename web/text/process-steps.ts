@@ -49,10 +49,11 @@ export function processStepText({ client, acts }: ProcessFacts): string {
 
 /** Says what else the row stands for; '' for nothing. */
 export function foldedText({ steps: [{ facts }], others, repeats }: StepRow): string {
-  if (facts.kind !== 'process') return '';
+  if (facts.kind !== 'process' && facts.kind !== 'registration') return '';
 
   // Rows are folded whatever their processes store, but the sentence quotes the first one's value.
-  const changes = facts.acts.flatMap((act) => (act.kind === 'write' ? act.changes : []));
+  const acts = facts.kind === 'process' ? facts.acts : [];
+  const changes = acts.flatMap((act) => (act.kind === 'write' ? act.changes : []));
   const quotesValue = changes.some(({ kind, value }) => kind === 'create' && value !== '' && value !== facts.client);
   const ownValues = others.length === 1 ? ', with its own value' : ', with their own values';
 

@@ -3,7 +3,7 @@ import { describeLeftRole } from '../../src/text/narration/left-role.ts';
 import type { FaultAction } from '../../src/view/live/fault-actions.ts';
 import type { Step, StepFacts } from '../../src/view/live/steps.ts';
 import type { RunInfo } from '../protocol/protocol.ts';
-import { roleStepText } from './application.ts';
+import { roleStepText, shortPath } from './application.ts';
 import { asSentence, voteText, type Caption } from './captions.ts';
 import { clientStepText } from './client-steps.ts';
 import { clauseText, faultsText } from './injected-faults.ts';
@@ -27,6 +27,8 @@ export function stepText(facts: StepFacts, isAlone: boolean, run: RunInfo | null
       return `A new server, ${facts.server}, starts.${facts.isOutsider ? ' It isn’t a voter yet, so its acks won’t count.' : ''}`;
     case 'called-off':
       return `${facts.leader} has a quorum again, so it stays the leader.`;
+    case 'registration':
+      return registrationText(facts);
     case 'process':
       return processStepText(facts);
     case 'role':
@@ -74,6 +76,14 @@ function ownedText({ actions, owned }: Extract<StepFacts, { readonly kind: 'faul
 
   const isOne = new Set(actions.flatMap(({ targets }) => targets)).size === 1;
   return ` ${isOne ? 'Its session still owns' : 'Their sessions still own'} ${pathsText(owned)}.`;
+}
+
+function registrationText({ client, path, outcome }: Extract<StepFacts, { readonly kind: 'registration' }>): string {
+  const znode = shortPath(path);
+  if (outcome.is === 'failed') return `${client} can’t create ${znode} (${outcome.error}).`;
+  if (outcome.is === 'held')
+    return `${znode} already exists, and doesn’t belong to ${client}’s session, so ${client} waits for its deletion.`;
+  return `${client} registers as ${znode}, an ephemeral znode that lasts as long as its session.`;
 }
 
 function triggerText({ server, leader, why }: Extract<StepFacts, { readonly kind: 'trigger' }>): string {

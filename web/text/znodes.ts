@@ -55,7 +55,8 @@ export function namesText(names: readonly string[]): string {
   return names.length === 3 ? `${names[0]}, ${names[1]}, and ${names[2]}` : names.join(' and ');
 }
 
-function znodeKindText({ owner, lifetime }: ZnodeState): string {
+function znodeKindText({ owner, expiresIn, lifetime }: ZnodeState): string {
+  if (expiresIn !== null) return `its session expires in ${expiresIn} s`;
   if (owner !== null) return `ephemeral, owned by ${owner}`;
   return lifetime === null ? '' : lifetime === 'container' ? lifetime : `TTL ${formatCount(lifetime)} ms`;
 }

@@ -9,9 +9,11 @@ import { beginnerSentence } from '../../text/narration/beginner.ts';
 import { describeHangUp, GIVING_UP } from '../../text/narration/client.ts';
 import { narrateBriefly } from '../../text/narration/event-lines.ts';
 import { narratedNotes, needsSubject } from '../../text/narration/narrate.ts';
+import { isRegistrationCall } from '../../zookeeper/client/registration.ts';
 import { NO_SESSION } from '../../zookeeper/server/protocol.ts';
 import { ephemeralsOf } from '../../zookeeper/server/tree/data-tree.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
+import type { Txn } from '../../zookeeper/zab/txn.ts';
 import { hasPrograms } from '../application/history.ts';
 import { bestInformedServer } from '../application/roles.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
@@ -22,7 +24,10 @@ import { isElectionOpen } from './election-steps.ts';
 import { describeAction, RECONNECTING_VERBS, type FaultAction } from './fault-actions.ts';
 import { findConnectionLoss } from './hang-ups.ts';
 import type { LiveHistory } from './history.ts';
+import { findSender } from './request-steps.ts';
 import { addStep, singleStep, type NextStep } from './steps.ts';
+
+const SILENCING_VERBS: readonly FaultAction['verb'][] = ['kill', 'power-loss', 'pause', 'isolate'];
 
 /** Records the step of the latest event's fault or repair. A line with several targets is one row, and playback pauses for it once. */
 export function recordFaultStep(eventLog: EventLog, ensemble: Ensemble): void {
@@ -60,15 +65,21 @@ function findAction(eventLog: EventLog, ensemble: Ensemble): FaultAction | null 
   return isFault ? describeAction(eventLog, ensemble, note) : null;
 }
 
-/** The ephemeral znodes of the process that the action has just halted. */
-function listOutlastingZnodes({ sessionOwners, live }: EventLog, ensemble: Ensemble, { isOnClients, freezes }: FaultAction): string[] {
+/** The ephemeral znodes of the client that the action has just halted. Without programs, whose own steps tell more, isolating it counts too. */
+function listOutlastingZnodes(
+  { sessionOwners, live }: EventLog,
+  ensemble: Ensemble,
+  { isOnClients, freezes, verb, targets }: FaultAction,
+): string[] {
   const { record, parts } = ensemble.world;
   const change = live.application.processes.get(record.node)?.at(-1);
   const isHalted = freezes === true || (isOnClients && change?.event === record.id && change.status !== 'running');
-  const server = isHalted && hasPrograms(ensemble) ? bestInformedServer(ensemble) : undefined;
+  const isSilenced = hasPrograms(ensemble) ? isHalted : isOnClients && SILENCING_VERBS.includes(verb);
+  const server = isSilenced ? bestInformedServer(ensemble) : undefined;
   if (server === undefined) return [];
 
-  return [...sessionOwners].flatMap(([session, owner]) => (owner === record.node ? ephemeralsOf(parts, server.refs, session) : []));
+  const nodes = ensemble.clients.flatMap(({ name, node }) => (node === record.node || targets.includes(name) ? node : []));
+  return [...sessionOwners].flatMap(([session, owner]) => (nodes.includes(owner) ? ephemeralsOf(parts, server.refs, session) : []));
 }
 
 /** Nobody chose a script's fault just now, so its sentence also says whether a quorum is left. */
@@ -128,6 +139,11 @@ function placeInConnection({ steps }: LiveHistory, { event, node, notes }: KeyEv
   return last?.index === 1 ? { sequence: last.sequence, index: 2 } : null;
 }
 
+/** The registration's own step tells what came of it. */
+function isRegistrationWrite(ensemble: Ensemble, { session, cxid }: Txn): boolean {
+  return findSender(ensemble, session)?.sent.some(({ call, xid }) => xid === cxid && isRegistrationCall(call)) === true;
+}
+
 function isImportant({ live, sessionOwners }: EventLog, ensemble: Ensemble, { event, at, node, txn }: KeyEvent, note: EventNote): boolean {
   switch (note.type) {
     // These are part of an election, a synchronization, a start, or a request, which have steps of their own.
@@ -146,6 +162,7 @@ function isImportant({ live, sessionOwners }: EventLog, ensemble: Ensemble, { ev
     case 'client-sequence':
     case 'client-sequence-done':
     case 'client-waits':
+    case 'client-registration':
     case 'client-event':
     case 'packet-retransmitted':
       return false;
@@ -164,7 +181,7 @@ function isImportant({ live, sessionOwners }: EventLog, ensemble: Ensemble, { ev
         at > 0 && note.action.type !== 'workload' && live.faults.actions[countUpToEvent(live.faults.actions, event) - 1]?.event !== event
       );
     case 'committed': {
-      if (txn === null || bodyOf(txn).type === 'createSession') return false;
+      if (txn === null || bodyOf(txn).type === 'createSession' || isRegistrationWrite(ensemble, txn)) return false;
       // A command such as `deleteall` makes many transactions, and has one answer.
       const owner = sessionOwners.get(txn.session);
       return ![...live.openRequests.values()].some(({ sequence }) => sequence.node === owner);

@@ -14,7 +14,7 @@ export interface StepRow {
   readonly steps: readonly [Step, ...Step[]];
   /** Whether it only set the scene, before the point at which the scenario opens. */
   readonly isSetup: boolean;
-  /** The other processes that did the same. */
+  /** The other processes or clients that did the same. */
   readonly others: readonly string[];
   /** The later writes or failures like it, which have no rows. */
   readonly repeats: { readonly count: number; readonly lastAt: number } | null;

@@ -14,6 +14,7 @@ export interface StoryRow extends StepRow {
 }
 
 const CHARTED_TOPICS: readonly Step['sequence']['topic'][] = ['election', 'sync', 'request', 'watch', 'expiry'];
+const SETUP_TOPICS: readonly Step['sequence']['topic'][] = ['election', 'sync', 'request'];
 
 /** Returns the step whose exchange Story opens as a chart. A takeover stays open through its repairs, and through what clients notice. */
 export function findChartedStep(rows: readonly StepRow[], current: Step | null, phase: Step | null): Step | null {
@@ -28,10 +29,25 @@ export function findChartedStep(rows: readonly StepRow[], current: Step | null, 
 
 export function listStoryRows(rows: readonly StepRow[]): StoryRow[] {
   const hasProcesses = rows.some(({ steps }) => steps[0].facts.kind === 'process');
-  return rows
+  return foldGroupSetup(rows)
     .filter((row) => !isSetupDetail(row, hasProcesses))
     .flatMap((row) => divide(row.steps).map((steps, i) => describeRow({ ...row, steps }, i)))
     .sort((a, b) => a.event - b.event);
+}
+
+/** If clients register during the setup, one row for all of them stands for the ensemble's start and the script's requests too. */
+function foldGroupSetup(rows: readonly StepRow[]): readonly StepRow[] {
+  const joined = rows.filter(({ isSetup, steps }) => isSetup && memberOf(steps[0]) !== null);
+  const [first, ...later] = joined;
+  if (first === undefined) return rows;
+
+  const others = [...new Set(later.flatMap(({ steps }) => memberOf(steps[0]) ?? []))].filter((name) => name !== memberOf(first.steps[0]));
+  const isFolded = (row: StepRow): boolean => later.includes(row) || (row.isSetup && SETUP_TOPICS.includes(row.steps[0].sequence.topic));
+  return rows.filter((row) => !isFolded(row)).map((row) => (row === first ? { ...row, others } : row));
+}
+
+function memberOf({ facts }: Step): string | null {
+  return facts.kind === 'registration' && facts.outcome.is === 'registered' ? facts.client : null;
 }
 
 /** The setup is background, so it leaves out reconnections and the like. An application's story begins with its processes. */

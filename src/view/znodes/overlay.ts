@@ -3,6 +3,7 @@ import { epochOf, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { listTreeChanges } from '../../ensemble/txn-view.ts';
 import { currentServers, serverView } from '../../ensemble/views.ts';
+import { secondsUntilExpiry } from '../facts/session-deadline.ts';
 import { outstandingProposals } from '../logs/proposals.ts';
 import { committedUpTo } from '../record/commits.ts';
 import type { EventLog } from '../record/event-log.ts';
@@ -26,10 +27,12 @@ export interface Overlay extends CopySource {
   readonly comparedWith: string;
   readonly copies: readonly IdenticalTreeGroup[];
   readonly pending: ReadonlyMap<string, readonly PendingWrite[]>;
+  /** Returns the seconds until a silent session expires; null for any other. */
+  readonly secondsLeft: (session: string) => number | null;
 }
 
 /** `node` is the server whose tree is shown, or -1 for all servers. */
-export function overlayTrees(ensemble: Ensemble, eventLog: EventLog, node: number): Overlay {
+export function overlayTrees(ensemble: Ensemble, eventLog: EventLog, node: number, time = ensemble.world.now): Overlay {
   const views = currentServers(ensemble).map((server) => ({ server, ...serverView(ensemble, server.node) }));
   const leader = findCurrentLeader(ensemble);
   const running = views
@@ -47,6 +50,7 @@ export function overlayTrees(ensemble: Ensemble, eventLog: EventLog, node: numbe
     comparedWith: others[0]?.name ?? '',
     copies,
     pending: shown.length === 0 ? new Map() : pendingWrites(ensemble, node),
+    secondsLeft: (session) => secondsUntilExpiry(ensemble, eventLog, session, time),
     commits: eventLog.commits,
     committed: committedUpTo(eventLog, ensemble.world.events),
     running: (node === -1 ? copies : groupByIdenticalTree(ensemble, running)).map(([first]) => first),

@@ -72,8 +72,8 @@ const VERSION_LINES_MAX = 5;
 const SHORT_VALUE_MAX = 12;
 const CHILDREN_BATCH = 32;
 
-export function treeViewModel(ensemble: Ensemble, eventLog: EventLog, request: TreeRequest): TreeViewModel {
-  const overlay = overlayTrees(ensemble, eventLog, request.node);
+export function treeViewModel(ensemble: Ensemble, eventLog: EventLog, request: TreeRequest, time: number): TreeViewModel {
+  const overlay = overlayTrees(ensemble, eventLog, request.node, time);
   const { servers, comparedWith, copies, pending } = overlay;
   const { all, lasting } = findDifferences(ensemble, eventLog.commits, copies);
   const differences = listResults(all, request.selected);

@@ -90,7 +90,7 @@ export const SUBJECTS = {
     addresses: ['#s=bugs/zookeeper-4643', '#s=bugs/zookeeper-2845', '#s=bugs/close-without-a-word'],
     commands: { ...usual, ...BUGS },
   },
-  'the live ensemble': { addresses: ['#s=basics/live-ensemble'], commands: { ...usual, ...TRAFFIC } },
+  'the live ensemble': { addresses: ['#s=basics/live-group', '#s=basics/live-ensemble'], commands: { ...usual, ...TRAFFIC } },
   applications: { addresses: ['#s=apps/master-failover', '#s=apps/lock'], commands: usual },
   lessons: {
     addresses: listBuiltInScenarios().flatMap((id) => (id.startsWith('lessons/') ? [`#s=${id}`, `#s=${id}&lesson=4`] : [])),

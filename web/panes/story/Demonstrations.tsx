@@ -5,7 +5,7 @@ import { Button } from '../../browser/ui/Button.tsx';
 import { Menu, MenuItem, Submenu } from '../../browser/ui/Menu.tsx';
 import { loadLibrary } from '../../run/load-library.ts';
 import { openFromLibrary } from '../../run/open-run.ts';
-import { defaultScenario } from '../../run/scenarios.ts';
+import { liveScenarios } from '../../run/scenarios.ts';
 import { EMBEDDED } from '../../store/embed.ts';
 import type { State } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
@@ -16,8 +16,10 @@ const isUntold = ({ live }: State): boolean => live.progress.rows.every(({ isSet
 const canOffer = ({ lessonProgress, run }: State): boolean => EMBEDDED === null && lessonProgress === null && run !== null;
 const hasRoomForOffer = (state: State): boolean =>
   canOffer(state) && isUntold(state) && !state.outlook.hasEnd && state.run?.hasPrograms === false;
-/** Any other scenario's story is about that scenario alone. The default one keeps only its name when it's resized. */
-const isAmongDemonstrations = (state: State): boolean => showsDemonstration(state) || state.run?.name === defaultScenario().title;
+/** Any other scenario's story is about that scenario alone. A live one keeps only its name when it's resized. */
+const isAmongDemonstrations = (state: State): boolean =>
+  showsDemonstration(state) || liveScenarios().some(({ title }) => title === state.run?.name);
+const isLive = ({ scenario }: State): boolean => liveScenarios().some(({ id }) => id === scenario.id);
 
 /** The buttons are there with the first frame, before the other scenarios have loaded. */
 async function openDemonstration(id: string): Promise<void> {
@@ -53,9 +55,7 @@ export function DemonstrationMenu(): ReactElement | null {
 
 /** A phone's first screen has no room for Story, so it offers the demonstrations above the picture. */
 export function PhoneDemonstrationMenu(): ReactElement | null {
-  const isOffered = useStore(
-    (state) => state.isNarrow && state.scenario.id === defaultScenario().id && !state.isProjecting && isUntold(state) && canOffer(state),
-  );
+  const isOffered = useStore((state) => state.isNarrow && isLive(state) && !state.isProjecting && isUntold(state) && canOffer(state));
   return isOffered ? <Choices label={STORY_TEXT.offer} className="ensemble-offer" /> : null;
 }
 
