@@ -20,12 +20,17 @@ const WORKBENCH = [
 ];
 
 const WORKER = 'web/worker.ts';
-/** Each chunk has what its file imports, apart from what the chunks before it have. */
+/** Each chunk has what its files import, apart from what the chunks before it have. */
 const WORKER_CHUNKS = [
   ['messaging', WORKER],
-  // Zod's index imports its JSON Schema generator, which no run needs.
+  // Zod's index imports its JSON Schema generator, its English messages, and its memoizer, which no run needs.
   ['zod', 'node_modules/zod/v4/core/api.js'],
-  ['json-schema', 'node_modules/zod/v4/core/json-schema-processors.js'],
+  [
+    'json-schema',
+    'node_modules/zod/v4/core/json-schema-processors.js',
+    'node_modules/zod/v4/locales/en.js',
+    'node_modules/zod/v4/core/memoizer.js',
+  ],
   ['simulator', 'web/worker/home/handle-actions.ts'],
   ['handle-request', 'web/worker/handle-request.ts'],
 ] as const;
@@ -51,12 +56,12 @@ export function pageChunks(): Rolldown.OutputOptions {
 /** The same for the worker. Small files compress badly, and each one lists its imports and exports. */
 export function workerChunks(): Rolldown.OutputOptions {
   const entry = moduleId(WORKER);
-  const groups = WORKER_CHUNKS.map(([name, file], i) => {
+  const groups = WORKER_CHUNKS.map(([name, ...files], i) => {
     let imports: Set<string> | undefined;
     const chunkOf = (id: string, graph: ModuleGraph): string | null => {
       // The worker for background jobs is built with these options too.
       if (graph.getModuleInfo(entry) === null || id === entry) return null;
-      imports ??= listImports([file], graph);
+      imports ??= listImports(files, graph);
       return imports.has(id) ? name : null;
     };
     return { name: chunkOf, priority: WORKER_CHUNKS.length - i };
