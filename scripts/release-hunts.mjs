@@ -1,6 +1,6 @@
 // `npm run hunt:release`: hunts the seeds that users reach first, where a false alarm costs the most. It keeps going after an alarm, and exits with 1
 // if there was any. Options: --fixed, --release, and --apps take a range such as 1..500, or `none`. --jobs is the number of threads, and
-// --results saves what was hunted as JSON.
+// --results saves what was hunted as JSON. Every 25th seed of --fixed adds a seed of walks on housekeeping.yaml.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -9,8 +9,10 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 
+const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const COMMAND = fileURLToPath(new URL('../src/cli/zablab.mjs', import.meta.url));
 const SEEDS_PER_REPORT = 500;
+const FIXED_SEEDS_PER_WALK_SEED = 25;
 
 const { values } = parseArgs({
   options: {
@@ -29,6 +31,7 @@ const hunts = [];
 
 hunt(['--preset', latest], releaseSeeds);
 for (const app of apps) hunt([`apps/${app.replace('.yaml', '')}`], appSeeds);
+hunt(['--strategy', 'walks', 'scripts/housekeeping.yaml'], walkSeedsFor(fixedSeeds));
 hunt(['--preset', 'fixed'], fixedSeeds);
 console.log(alarms.size === 0 ? 'No alarms.' : `Alarms:\n${[...alarms].join('\n')}`);
 if (values.results !== undefined) saveResults(values.results);
@@ -47,8 +50,18 @@ function parseRange(option) {
   return process.exit(2);
 }
 
+/** Ranges that split the seeds of `fixed` also split those of the walks. */
+function walkSeedsFor(seeds) {
+  if (seeds === null) return null;
+
+  const first = Math.ceil(seeds.first / FIXED_SEEDS_PER_WALK_SEED);
+  const last = Math.floor(seeds.last / FIXED_SEEDS_PER_WALK_SEED);
+  return first <= last ? { first, last } : null;
+}
+
 function zablab(...words) {
   const { stdout, status } = spawnSync(process.execPath, [COMMAND, ...words, '--json'], {
+    cwd: ROOT,
     encoding: 'utf8',
     maxBuffer: Infinity,
     stdio: ['ignore', 'pipe', 'inherit'],

@@ -120,7 +120,7 @@ To see how well hunts find mistakes in [applications](applications.md), run \`np
 
 \`npm run hunt:release\` counts alarms, which are violations that no known bug explains:
 
-${table(['Preset or application', 'Seeds', 'Alarms'], alarmRows)}
+${table(['Preset or scenario', 'Seeds', 'Alarms'], alarmRows)}
 Other seeds may raise an alarm. It can be a new bug, a flawed check, or a setting that stops ZooKeeper too, such as \`leaderConnectDelayDuringRetryMs: 0\`.
 So [confirm](real-servers.md) a counterexample on \`fixed\` before you report it to ZooKeeper.
 `;
