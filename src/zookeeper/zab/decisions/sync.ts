@@ -86,6 +86,7 @@ export interface SyncDecisions {
    * Whether a learner removes log records above the snapshot after a SNAP (SYNC-54). A later load would replay them, although the leader does not
    * have them.
    * @safe The leader sends again whatever it has above the snapshot, and `cutsWhatWasAcked` protects the records whose acks count.
+   * No purge runs during the sync, so the snapshot itself stays.
    */
   readonly cutsLogBeyondSnapshot: boolean;
   /**
