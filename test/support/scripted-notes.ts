@@ -60,6 +60,7 @@ export function readerOf(options: Partial<WorldReader>): WorldReader {
     firstMisplaced: () => null,
     lastLogged: () => Infinity,
     lastDurable: () => Infinity,
+    recoverDurable: () => null,
     durableEpoch: () => Infinity,
     election: () => electionOf({}),
     newLeaderAcks: () => [1, 2, 3],
