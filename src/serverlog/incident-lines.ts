@@ -3,7 +3,7 @@ import { pluralize } from '../base/english.ts';
 import type { LogIncident } from './diagnosis/diagnose.ts';
 import { roughDurationText } from './diagnosis/finding.ts';
 import { severityOf } from './diagnosis/incidents.ts';
-import type { Outage } from './diagnosis/outages.ts';
+import { lengthBound, type Outage } from './diagnosis/outages.ts';
 import type { IncidentReport } from './report.ts';
 import { formatLogSecond } from './timeline.ts';
 
@@ -70,10 +70,11 @@ function outageText(outage: Outage, isClient: boolean): string {
   return `${server ?? 'a follower'} was ${isClient ? 'disconnected' : 'outside the quorum'} ${lengthText(outage)}`;
 }
 
-function lengthText({ fromMs, toMs, end, began }: Outage): string {
+function lengthText(outage: Outage): string {
+  const { fromMs, toMs, end, began } = outage;
   const length = roughDurationText(toMs - fromMs);
   if (end === 'unknown') return toMs === fromMs ? 'for an unknown time' : `for at least ${length}`;
   if (end === 'open') return toMs === fromMs ? 'with no recovery in these logs' : `for at least ${length}, with no recovery in these logs`;
   if (began === 'earlier') return `for one timeout plus ${length}`;
-  return began === 'later' ? `for up to ${length}` : `for ${length}`;
+  return { exact: `for ${length}`, 'at least': `for at least ${length}`, 'at most': `for up to ${length}` }[lengthBound(outage)];
 }

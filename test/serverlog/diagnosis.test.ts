@@ -121,7 +121,7 @@ test('every rule has a unique ID, and names only scenarios and bugs that exist',
 
 test("every value in a rule's texts comes from one of its expressions", () => {
   const missing = LOG_RULES.flatMap(({ id, when, and, details, derive, title, why = '', steps = [] }) => {
-    const sources = `who ${when.source} ${and?.source} ${details?.source} ${String(derive)}`;
+    const sources = `who follower ${when.source} ${and?.source} ${details?.source} ${String(derive)}`;
     return [...[title, why, ...steps].join(' ').matchAll(/\{(\w+)\}/g)]
       .filter(([, name = '']) => !new RegExp(`\\b${name}\\b`).test(sources))
       .map(([text]) => `${id} ${text}`);

@@ -394,7 +394,7 @@ describe('several incidents', () => {
 
   test.for<[string, string, string]>([
     ['diverged data outranks any time without a leader', outage(100, 500) + diverges(900), '09:15:00: data was lost'],
-    ['the longer outage wins', outage(100, 20) + outage(300, 45) + outage(500, 30), '09:05:00: s3 had no leader for 45 s'],
+    ['the longer outage wins', outage(100, 20) + outage(300, 45) + outage(500, 30), '09:05:00: s3 had no leader for at least 45 s'],
     [
       'an open outage outranks a longer one',
       outage(100, 500) + outage(900, null) + stillLooks(920),
@@ -410,8 +410,12 @@ describe('several incidents', () => {
       outage(10, 2) + refusedBy(100, 3, 1) + refusedBy(400, 3, 1),
       '09:01:40: s1 was outside the quorum',
     ],
-    ['a failover outranks an ended session', expires(10) + outage(100, 1), '09:01:40: s3 had no leader for 1 s'],
-    ['logs of several days give dates', outage(10, 1) + outage(86_400, 9000), '2025-02-12 09:00:00: s3 had no leader for 2.5 hours'],
+    ['a failover outranks an ended session', expires(10) + outage(100, 1), '09:01:40: s3 had no leader for at least 1 s'],
+    [
+      'logs of several days give dates',
+      outage(10, 1) + outage(86_400, 9000),
+      '2025-02-12 09:00:00: s3 had no leader for at least 2.5 hours',
+    ],
   ])('%s', ([, log, first]) => {
     expect(linesOf([leads(0, 3) + log])[0]?.slice(0, first.length)).toBe(first);
   });
@@ -457,16 +461,22 @@ describe("an incident's length", () => {
   const limits = info(0, 3, 'tickTime set to 1000') + info(0, 3, 'syncLimit set to 5');
   const dismisses = (at: number, sid: number): string => info(at, 3, `Synchronously closing socket to learner ${sid}.`);
   const arrives = (at: number, sid: number): string => info(at, 3, `Follower sid: ${sid} : info : x`);
-  const dropsS1 = followerTimesOut(100) + dismisses(100, 1) + arrives(103, 4) + arrives(109, 1);
+  const dropsS1 = followerTimesOut(100) + dismisses(100, 1) + arrives(103, 2) + arrives(109, 1);
   const timeout = 'java.net.SocketTimeoutException: Read timed out';
   const [s1 = '', s2 = '', s3 = ''] = killed({});
 
   test.for<[string, string[], string, string]>([
-    ['a follower freezes', [limits + leads(0, 3) + dropsS1], 'At 09:01:35, s1 was outside the quorum for 14 s.', 'exact'],
+    ['a follower freezes', [limits + leads(0, 3) + dropsS1, follows(0, 2)], 'At 09:01:35, s1 was outside the quorum for 14 s.', 'exact'],
+    [
+      'only one server has a log',
+      [limits + leads(0, 3) + dropsS1],
+      'At 09:01:35, s1 was outside the quorum for at least 14 s.',
+      'at least',
+    ],
     ['the timeout is unknown', [leads(0, 3) + dropsS1], 'At 09:01:40, s1 was outside the quorum for one timeout plus 9 s.', 'at least'],
     [
       "the leader doesn't name the follower",
-      [limits + leads(0, 3) + followerTimesOut(100) + arrives(103, 4)],
+      [limits + leads(0, 3) + followerTimesOut(100) + arrives(103, 2), follows(0, 2)],
       'At 09:01:35, a follower was outside the quorum for 8 s.',
       'exact',
     ],
@@ -492,6 +502,12 @@ describe("an incident's length", () => {
     expect(describeWorstIncident(report)).toBe(sentence);
     expect(incidentViewModel(report).summary).toContain(sentence);
     expect(lengthBound(report.incidents[0]!.outages[0])).toBe(bound);
+  });
+
+  test("names a frozen follower, and doesn't blame the leader for the connection that it finds closed", () => {
+    const resumes = losesLeader(108, 1, 'java.net.SocketException: Broken pipe') + follows(109, 1);
+    const { rootCause, others } = reportOn([limits + leads(0, 3) + dropsS1, follows(0, 1) + resumes]);
+    expect([rootCause?.title, others]).toEqual(['s3 loses a follower, s1, that stopped responding', []]);
   });
 
   test('counts a stop from when the first peer notices it', () => {

@@ -46,12 +46,15 @@ interface Explanation {
   readonly combined: readonly Finding[];
   readonly involved: ReadonlySet<Fault>;
   readonly hasCause: boolean;
+  /** The rules whose entries only follow from another finding. */
+  readonly explained: ReadonlySet<string>;
   /** The cause, followed by the other findings about this incident. */
   readonly findings: readonly Finding[];
 }
 
 /** Servers log these when their peers are stopped, whether on purpose or not. */
 const STOP_IDS = ['leader-stopped', 'majority-stopped', 'leader-closed', 'quorum-lost', 'peer-refuses'];
+const CLOSING_IDS = ['leader-closed', 'leader-reset'];
 
 export function diagnose(timeline: LogTimeline): Diagnosis {
   const { servers } = timeline;
@@ -70,7 +73,7 @@ export function diagnose(timeline: LogTimeline): Diagnosis {
   // Logs that were copied right after a failure look like a shutdown, so that's still the verdict if nothing else happened.
   const worst = incidents[0] ?? all.find((each) => !isClientExit(each));
   const combined = [...clues.sharedIds, ...clues.standalones, ...all.flatMap((each) => each.combined)];
-  const explained = new Set(combined.flatMap(({ explains }) => explains ?? []));
+  const explained = new Set([...combined.flatMap(({ explains }) => explains ?? []), ...all.flatMap((each) => [...each.explained])]);
   const single = ruleFindings(sightings, worst?.involved ?? new Set(), clues.lacksLogs);
 
   // These quote the same entries, but count those in the whole log.
@@ -129,7 +132,7 @@ function explain(group: OutageGroup, clues: Clues): Explanation {
 
   // Servers that share an ID can cause any outage, but a standalone server can't bring down the others' leader.
   const misconfigurations = losses.length > 0 ? sharedIds : [...sharedIds, ...standalones];
-  const explained = new Set([...misconfigurations, ...combined].flatMap(({ explains }) => explains ?? []));
+  const explained = new Set([...[...misconfigurations, ...combined].flatMap(({ explains }) => explains ?? []), ...echoesOf(shown)]);
   const isUnexplained = ({ match }: Fault): boolean => !explained.has(match.rule.id);
   const signals = { losses, majority, absences, faults: shown.filter(isUnexplained), untilMs: lines.toMs };
   const { findings, reports, causes } = findCauses(signals, nearby.filter(isUnexplained));
@@ -139,7 +142,13 @@ function explain(group: OutageGroup, clues: Clues): Explanation {
   const ranked = [...misconfigurations, ...findings, ...ruleFindings(asSightings(involved), involved, clues.lacksLogs)]
     .filter(({ id }) => !explained.has(id))
     .sort((a, b) => rankOf(a) - rankOf(b) || Number(causeIds.has(b.id)) - Number(causeIds.has(a.id)) || a.atMs - b.atMs);
-  return { group, combined, involved, hasCause: causeIds.size > 0, findings: ranked };
+  return { group, combined, involved, hasCause: causeIds.size > 0, explained, findings: ranked };
+}
+
+/** A follower that its leader has dropped finds the connection closed when it resumes. Returns the rules that report that. */
+function echoesOf(faults: readonly Fault[]): string[] {
+  const dropped = new Set(faults.map(({ match }) => match.groups['follower']));
+  return faults.flatMap(({ server, match: { rule } }) => (dropped.has(server.name) && CLOSING_IDS.includes(rule.id) ? rule.id : []));
 }
 
 /** The incident's own entries, and the faults that were still in effect when it began. */

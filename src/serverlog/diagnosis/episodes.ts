@@ -1,5 +1,6 @@
 /** Groups the entries that rules matched into episodes, and leaves out those that belong to a normal start or election. */
 import { joinBursts, type RuleMatches } from '../rule-matches.ts';
+import type { RuleMatch } from '../rules/match.ts';
 import type { TimeSpan, Writable } from '../source.ts';
 import { between, correctClockSkew, lastIndexAtOrBefore, type LoggedServer } from '../timeline.ts';
 
@@ -27,6 +28,8 @@ export const DEFAULT_TIMEOUT_MS = 10_000;
 const RETRY_MS = 5000;
 /** A stall that begins this soon after another leaves no time to catch up. */
 const CATCH_UP_MS = 250;
+/** A leader closes a follower's socket within this time of giving up on it. */
+const DISMISSAL_MS = 100;
 const SESSION = /session ?(?:id)?[ =]*(0x[1-9a-f][\da-f]*)/i;
 
 /** Returns one list of episodes for each source, rule, and peer. */
@@ -119,7 +122,7 @@ function listEpisodes(uncorrected: readonly RuleMatches[], server: LoggedServer,
 
   // The fields are copied one by one, because spreading `burst` would be several times slower.
   const bursts = uncorrected.map((burst) => ({
-    match: burst.match,
+    match: rule.id === 'follower-silent' ? withFollower(burst, server) : burst.match,
     text: burst.text,
     countsByText: burst.countsByText,
     count: burst.count,
@@ -139,6 +142,13 @@ function listEpisodes(uncorrected: readonly RuleMatches[], server: LoggedServer,
     recoveries,
     bursts: between(bursts, ({ firstMs }) => firstMs, episode.firstMs, episode.lastMs),
   }));
+}
+
+/** A timeout's entry doesn't name the follower, but the next one does. If several are dropped at once, it stays unnamed. */
+function withFollower({ match, firstMs }: RuleMatches, { facts, aheadMs }: LoggedServer): RuleMatch {
+  const next = between(facts, ({ atMs }) => atMs + aheadMs, firstMs, firstMs + DISMISSAL_MS);
+  const [dismissal, ...others] = next.filter(({ shows }) => shows === 'dismisses');
+  return dismissal === undefined || others.length > 0 ? match : { ...match, groups: { ...match.groups, follower: dismissal.about } };
 }
 
 function isTransient(episode: Episode): boolean {

@@ -35,8 +35,11 @@ const CONSEQUENCE_RULE_IDS = [
 const SAME_LOSS_WINDOW_MS = 3000;
 const EVENTS_AFTER = 2000;
 
-/** If the logs don't give a timeout's length, an outage may have begun `later` than its stated start, or did begin `earlier`. */
-export type Onset = 'earlier' | 'later';
+/**
+ * If the logs don't give a timeout's length, an outage may have begun `later` than its stated start, or did begin `earlier`.
+ * It's `unknown` if too few servers' logs show it.
+ */
+export type Onset = 'earlier' | 'later' | 'unknown';
 
 export interface DiagnosedLoss extends Pick<LeaderLoss, 'leader' | 'atMs'> {
   /** The server that reports it first. */

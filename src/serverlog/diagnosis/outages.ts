@@ -41,13 +41,13 @@ export interface Sign extends Outage {
 }
 
 type TimesByServer = ReadonlyMap<LoggedServer, readonly number[]>;
-/** When each leader's followers came and went. */
-type LearnerFacts = ReadonlyMap<LoggedServer, readonly LoggedFact[]>;
+/** When followers connected to each leader. */
+type Arrivals = ReadonlyMap<LoggedServer, readonly LoggedFact[]>;
 type Extent = Pick<Outage, 'fromMs' | 'toMs' | 'end'>;
 
 /** How the outage's true length compares with its span. */
 export function lengthBound({ end, began }: Outage): (typeof LENGTH_BOUNDS)[number] {
-  if (end !== 'recovered' || began === 'earlier') return 'at least';
+  if (end !== 'recovered' || began === 'earlier' || began === 'unknown') return 'at least';
   return began === 'later' ? 'at most' : 'exact';
 }
 
@@ -72,11 +72,22 @@ export function findOutages(timeline: LogTimeline, faults: readonly Fault[]): Si
     return { kind: 'server', server: leader.name, ...extent(atMs, nextTime(rejoins.get(leader), atMs), isGone ? endMs : null) };
   });
   const restarts = findRestarts(timeline).flatMap((restart) => restartSigns(restart, servers, gaps, faults, rejoins));
-  const learners = new Map(servers.map((server) => [server, factsOf(server, ['follower', 'dismisses'])]));
+  const arrivals = new Map(servers.map((server) => [server, factsOf(server, ['follower'])]));
   const reported = faults.flatMap((fault) =>
-    fault.match.rule.ends === 'following' ? [partingSign(fault, servers, rejoins, learners)] : faultSigns(fault, endMs),
+    fault.match.rule.ends === 'following' ? [partingSign(fault, servers, rejoins, arrivals)] : faultSigns(fault, endMs),
   );
-  return [...gaps, ...departures, ...oldLeaders, ...restarts, ...reported].sort((a, b) => a.fromMs - b.fromMs);
+  const signs = [...gaps, ...departures, ...oldLeaders, ...restarts, ...reported].sort((a, b) => a.fromMs - b.fromMs);
+
+  // A server that was frozen notices its outage only afterward, so it takes the other logs to show when that began.
+  return hasQuorumOfLogs(timeline) ? signs : signs.map((sign) => ({ ...sign, began: sign.began ?? 'unknown' }));
+}
+
+function quorumSize({ members }: LogTimeline): number {
+  return Math.floor(Math.max(3, members.length) / 2) + 1;
+}
+
+function hasQuorumOfLogs(timeline: LogTimeline): boolean {
+  return timeline.servers.filter(({ periods }) => periods.length > 0).length >= quorumSize(timeline);
 }
 
 function factsOf({ facts }: LoggedServer, kinds: readonly LoggedFactKind[]): LoggedFact[] {
@@ -109,17 +120,17 @@ function extent(fromMs: number, recoveredMs: number, openUntilMs: number | null)
 /** The times without a leader. One begins when the leader steps down, or when a majority is down or goes looking for another. */
 function leaderGaps(timeline: LogTimeline, losses: readonly DiagnosedLoss[], faults: readonly Fault[], rejoins: TimesByServer): Sign[] {
   const { servers, members } = timeline;
-  const quorum = Math.floor(Math.max(3, members.length) / 2) + 1;
+  const quorum = quorumSize(timeline);
   const terms = servers.flatMap(findLeaderTerms).sort((a, b) => a.fromMs - b.fromMs);
   const recoveries = [...rejoins.values()].flat().sort((a, b) => a - b);
-  const hasQuorumOfLogs = servers.filter(({ periods }) => periods.length > 0).length >= quorum;
+  const isWholeEnsemble = hasQuorumOfLogs(timeline);
   const seekers = servers.filter(({ periods }) => periods.at(-1)?.state === 'looking');
 
   const gapAt = (atMs: number, witness: LoggedServer): Sign => {
     const openUntilMs = Math.max(...seekers.map(({ lastMs }) => lastMs));
     const span = extent(atMs, nextTime(recoveries, atMs), openUntilMs >= atMs ? openUntilMs : null);
     // The servers whose logs are missing may have had a leader.
-    return { kind: 'leader', server: hasQuorumOfLogs ? null : witness.subject, ...span };
+    return { kind: 'leader', server: isWholeEnsemble ? null : witness.subject, ...span };
   };
 
   const stepDowns = faults
@@ -233,9 +244,9 @@ function peerOf({ rule, groups }: RuleMatch): string | null {
 }
 
 /** The outage of the follower that parts from its leader, as either of them reports it. */
-function partingSign(fault: Fault, servers: readonly LoggedServer[], rejoins: TimesByServer, learners: LearnerFacts): Sign {
+function partingSign(fault: Fault, servers: readonly LoggedServer[], rejoins: TimesByServer, arrivals: Arrivals): Sign {
   const { server, match, firstMs } = fault;
-  const own = match.rule.id.startsWith('leader-') ? ownOutage(server, firstMs, rejoins) : dismissalSign(fault, learners);
+  const own = match.rule.id.startsWith('leader-') ? ownOutage(server, firstMs, rejoins) : dismissalSign(fault, arrivals);
   if (!isTimeout(fault)) return { ...own, fault };
 
   // Whoever gives up waiting has heard nothing for a whole timeout.
@@ -245,12 +256,11 @@ function partingSign(fault: Fault, servers: readonly LoggedServer[], rejoins: Ti
 }
 
 /** It lasts until the follower connects again. If the leader doesn't say which one it dropped, any follower counts. */
-function dismissalSign({ server, firstMs }: Fault, learners: LearnerFacts): Sign {
+function dismissalSign({ server, match, firstMs }: Fault, arrivals: Arrivals): Sign {
   const term = periodAt(server, firstMs);
-  const later = between(learners.get(server) ?? [], ({ atMs }) => atMs, firstMs, term?.toMs ?? firstMs);
-  const dismissed = between(later, ({ atMs }) => atMs, firstMs, firstMs + EXIT_MS).filter(({ shows }) => shows === 'dismisses');
-  const name = dismissed.length === 1 ? (dismissed[0]?.about ?? null) : null;
-  const arrival = later.find(({ shows, about, atMs }) => shows === 'follower' && atMs > firstMs && about === (name ?? about));
+  const name = match.groups['follower'] ?? null;
+  const later = between(arrivals.get(server) ?? [], ({ atMs }) => atMs, firstMs + 1, term?.toMs ?? firstMs);
+  const arrival = later.find(({ about }) => name === null || about === name);
 
   const keepsLeading = term?.state === 'leading' && term.toMs >= server.lastMs && term.toMs - firstMs >= ABSENCE_MS_MIN;
   const span = extent(firstMs, arrival?.atMs ?? Infinity, keepsLeading && logsInfo(server) ? server.lastMs : null);

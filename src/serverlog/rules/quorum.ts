@@ -389,8 +389,8 @@ const leading: readonly LogRule[] = [
     ends: 'following',
     when: /Read timed out/,
     and: LEARNER,
-    title: '{who} loses a follower that stopped responding',
-    why: 'The limit is initLimit × tickTime while a follower synchronizes, and syncLimit × tickTime afterward.',
+    title: '{who} loses a follower[[, {follower},]] that stopped responding',
+    why: 'A leader waits for syncLimit × tickTime, or for initLimit × tickTime while the follower synchronizes.',
     steps: ["Check that follower's disk, its GC pauses, and the network."],
   },
   {

@@ -45,7 +45,7 @@ export type CaptureGroups = Readonly<Record<string, string | undefined>>;
 
 /**
  * In the texts, `{who}` is the server or client, `{name}` is a named group of one of the expressions, and `[[...]]` is left out unless all its values
- * are known.
+ * are known. The diagnosis adds `{follower}` from a later entry.
  */
 export interface LogRule {
   readonly id: string;
