@@ -236,8 +236,8 @@ function checkAckedHistory({ ghost, reader, ctx }: Subject): BrokenPremise | nul
 
 /** Tools wrap the rules that are functions, so those are compared by their answers. */
 function savesAckedHistory(zab: ZabDecisions): boolean {
-  const names = Object.keys(SAVING_RULES) as (keyof ZabDecisions)[];
-  const hasValues = names.every((name) => typeof zab[name] === 'function' || String(zab[name]) === String(SAVING_RULES[name]));
+  const values = Object.entries(SAVING_RULES).filter(([, fixed]) => typeof fixed !== 'function');
+  const hasValues = values.every(([name, fixed]) => String(Reflect.get(zab, name)) === String(fixed));
   return hasValues && zab.truncationKeeps(1) === 1 && zab.needsSnapshotAfter('SNAP') && zab.needsSnapshotAfter('TRUNC');
 }
 
