@@ -5,7 +5,6 @@ import { gunzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { roughDurationText } from '../../src/serverlog/diagnosis/finding.ts';
-import { lengthBound } from '../../src/serverlog/diagnosis/outages.ts';
 import { describeWorstIncident, formatIncidentLine, listIncidents } from '../../src/serverlog/incident-lines.ts';
 import { formatReportAsMarkdown } from '../../src/serverlog/markdown.ts';
 import { formatDate } from '../../src/serverlog/read/timestamp.ts';
@@ -18,6 +17,25 @@ import { SECURITY_RULES } from '../../src/serverlog/rules/security.ts';
 import { incidentViewModel } from '../../src/view/incident.ts';
 import { laneText } from '../../web/text/incident.ts';
 import { repeats } from '../support/sample.ts';
+import {
+  closesSocket,
+  expires,
+  followerTimesOut,
+  follows,
+  frozen,
+  fsync,
+  heapFull,
+  info,
+  killed,
+  leads,
+  losesLeader,
+  opens,
+  refusedBy,
+  restarts,
+  starts,
+  timeAt,
+  warn,
+} from './entries.ts';
 import { CLIENT_ENTRIES, SERVER_ENTRIES } from './harmless-entries.ts';
 import { logLine, reportOn, SAMPLES, sixIncidents } from './read.ts';
 
@@ -84,47 +102,6 @@ describe.for(INCIDENTS)('the root cause of %s', (name) => {
     expect(Object.keys(ENTRIES).filter(changesIt)).toEqual([]);
   });
 });
-
-const warn = (seconds: number, sid: number, message: string): string => logLine(seconds, sid, 'WARN', message);
-const info = (seconds: number, sid: number, message: string): string => logLine(seconds, sid, 'INFO', message);
-const fsync = (seconds: number, sid: number, ms: number): string =>
-  warn(seconds, sid, `fsync-ing the write ahead log in SyncThread:${sid} took ${ms}ms`);
-const heapFull = (seconds: number, sid: number): string => warn(seconds, sid, 'Failed\njava.lang.OutOfMemoryError: Java heap space');
-const leads = (seconds: number, sid: number): string =>
-  info(seconds, sid, 'LEADING') +
-  info(seconds, sid, 'Have quorum of supporters, sids: [[1, 2]]; starting up and setting last processed zxid: 0x100000000');
-const follows = (seconds: number, sid: number): string =>
-  info(seconds, sid, 'FOLLOWING') + info(seconds, sid, 'Learner received UPTODATE message');
-const losesLeader = (seconds: number, sid: number, exception = 'java.io.EOFException'): string =>
-  warn(seconds, sid, `Exception when following the leader\n${exception}`) + info(seconds, sid, 'LOOKING');
-const refusedBy = (seconds: number, sid: number, peer: number): string =>
-  warn(seconds, sid, `Cannot open channel to ${peer} at election address /192.0.2.3:3888\njava.net.ConnectException: Connection refused`);
-const opens = (seconds: number, sid: number): string => info(seconds, sid, `Committing global session 0x1${seconds}`);
-const starts = (seconds: number, sid: number): string => info(seconds, sid, 'Starting quorum peer');
-const restarts = (seconds: number, sid: number): string => starts(seconds, sid) + follows(seconds + 1, sid);
-const followerTimesOut = (seconds: number): string =>
-  warn(seconds, 3, 'Unexpected exception in LearnerHandler: \njava.net.SocketTimeoutException: Read timed out');
-const expires = (seconds: number, sid = 3): string => info(seconds, sid, 'Expiring session 0x7a, timeout of 6000ms exceeded');
-const closesSocket = (seconds: number): string =>
-  info(seconds, 3, 'Unable to read additional data from client sessionid 0x7a, likely client has closed socket');
-const timeAt = (seconds: number): string => info(seconds, 1, '').slice(0, 23);
-
-/** s3 leads until its process ends at 100 s. */
-const killed = ({ s1 = '', s3 = '', after = leads(101, 2) }): string[] => [
-  follows(0, 1) + s1 + losesLeader(100, 1) + refusedBy(100, 1, 3),
-  follows(0, 2) + losesLeader(100, 2) + after,
-  leads(0, 3) + s3,
-];
-
-/** s3 leads until it freezes from 90 s to 120 s. */
-const frozen = ({ s1 = '', before = '', after = '' }): string[] => {
-  const timeout = 'java.net.SocketTimeoutException: Read timed out';
-  return [
-    follows(0, 1) + losesLeader(100, 1, timeout) + s1,
-    follows(0, 2) + losesLeader(100, 2, timeout) + leads(101, 2),
-    leads(0, 3) + before + opens(90, 3) + after + info(120, 3, 'LOOKING'),
-  ];
-};
 
 const stepsDown = info(100, 3, 'Shutdown called. For the reason Not sufficient followers synced') + info(100, 3, 'LOOKING');
 const busyClients = Array.from({ length: 2100 }, (_, i) => info(101, 1, `Committing global session 0x2${i}`)).join('');
@@ -454,79 +431,6 @@ describe('several incidents', () => {
       'fsync-stall',
       Date.UTC(2025, 1, 11, 9) + 100_000 * count + 5000 + 10 * (count - 1),
     ]);
-  });
-});
-
-describe("an incident's length", () => {
-  const limits = info(0, 3, 'tickTime set to 1000') + info(0, 3, 'syncLimit set to 5');
-  const dismisses = (at: number, sid: number): string => info(at, 3, `Synchronously closing socket to learner ${sid}.`);
-  const arrives = (at: number, sid: number): string => info(at, 3, `Follower sid: ${sid} : info : x`);
-  const dropsS1 = followerTimesOut(100) + dismisses(100, 1) + arrives(103, 2) + arrives(109, 1);
-  const timeout = 'java.net.SocketTimeoutException: Read timed out';
-  const [s1 = '', s2 = '', s3 = ''] = killed({});
-
-  test.for<[string, string[], string, string]>([
-    ['a follower freezes', [limits + leads(0, 3) + dropsS1, follows(0, 2)], 'At 09:01:35, s1 was outside the quorum for 14 s.', 'exact'],
-    [
-      'only one server has a log',
-      [limits + leads(0, 3) + dropsS1],
-      'At 09:01:35, s1 was outside the quorum for at least 14 s.',
-      'at least',
-    ],
-    ['the timeout is unknown', [leads(0, 3) + dropsS1], 'At 09:01:40, s1 was outside the quorum for one timeout plus 9 s.', 'at least'],
-    [
-      "the leader doesn't name the follower",
-      [limits + leads(0, 3) + followerTimesOut(100) + arrives(103, 2), follows(0, 2)],
-      'At 09:01:35, a follower was outside the quorum for 8 s.',
-      'exact',
-    ],
-    [
-      'a follower is cut off',
-      [limits + leads(0, 3) + opens(200, 3), follows(0, 1) + losesLeader(100, 1, timeout) + follows(120, 1)],
-      'At 09:01:35, s1 was outside the quorum for 25 s.',
-      'exact',
-    ],
-    [
-      'a dead leader is missed only after a timeout',
-      [
-        s1.replace('java.io.EOFException', timeout),
-        s2.replace('java.io.EOFException', timeout) + opens(200, 2),
-        limits + s3 + restarts(102, 3),
-      ],
-      'At 09:01:35, the ensemble had no leader for 6 s.',
-      'exact',
-    ],
-    ["a leader's last entry bounds its freeze", frozen({}), 'At 09:01:30, the ensemble had no leader for up to 11 s.', 'at most'],
-  ])('is the same in the terminal, on the page, and in JSON if %s', ([, logs, sentence, bound]) => {
-    const report = reportOn(logs);
-    expect(describeWorstIncident(report)).toBe(sentence);
-    expect(incidentViewModel(report).summary).toContain(sentence);
-    expect(lengthBound(report.incidents[0]!.outages[0])).toBe(bound);
-  });
-
-  test("names a frozen follower, and doesn't blame the leader for the connection that it finds closed", () => {
-    const resumes = losesLeader(108, 1, 'java.net.SocketException: Broken pipe') + follows(109, 1);
-    const { rootCause, others } = reportOn([limits + leads(0, 3) + dropsS1, follows(0, 1) + resumes]);
-    expect([rootCause?.title, others]).toEqual(['s3 loses a follower, s1, that stopped responding', []]);
-  });
-
-  test('counts a stop from when the first peer notices it', () => {
-    const misses = (at: number, sid: number): string => warn(at, sid, `Connection broken for id 1, my id = ${sid}`);
-    const logs = [follows(0, 1) + restarts(80, 1), follows(0, 2) + refusedBy(70, 2, 1) + arrives(81, 1), leads(0, 3) + misses(50, 3)];
-    expect(describeWorstIncident(reportOn(logs))).toBe('At 09:00:50, s1 was outside the quorum for 31 s.');
-  });
-
-  test("isn't taken from a later warning, which shows only that the server had recovered by then", () => {
-    const cantJoin = (at: number): string =>
-      warn(at, 1, 'Unexpected exception, tries=0, connecting to /192.0.2.3:2888\njava.net.ConnectException: Connection refused');
-    const { incidents } = reportOn([
-      cantJoin(0) + cantJoin(40) + cantJoin(80) + warn(2700, 1, 'Exception when following the leader\njava.io.EOFException'),
-    ]);
-    expect(incidents.flatMap(({ outages }) => outages.map(({ end }) => end))).not.toContain('recovered');
-  });
-
-  test("doesn't make a port probe a member", () => {
-    expect(reportOn([leads(0, 3) + dismisses(5, 0)]).members).toEqual(['s1', 's2', 's3']);
   });
 });
 
