@@ -3,14 +3,13 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { COURSE_MAX_MS } from '../../src/view/live/course.ts';
 import { suite } from '../support/suites.ts';
 import { animatedPng, type TimedScreenshot } from './apng.ts';
 import { findChromium } from './chromium.ts';
 import { latestResult, atEvent, confirmedWrites, region, runCommand, workbench } from './workbench.ts';
 
 const FRAME_MS = 500;
-const MOTION_FRAME_MS = 120;
+const MOTION_FRAME_MS = 180;
 const TICK_MS = 60;
 const BYTES_MAX = 1_500_000;
 
@@ -56,43 +55,32 @@ suite('browser', findChromium(), (chromium) => {
     return page;
   }
 
-  test('a write is followed by a failover', { timeout: 1_200_000 }, async () => {
-    const page = await openWithClock('#s=basics/one-write', { width: 1200, height: 620 });
-    const story = region(page, 'Steps');
-    await story.getByText('Press Next').waitFor();
+  test('the leader is killed and replaced', { timeout: 1_200_000 }, async () => {
+    const page = await openWithClock('#s=basics/live-group', { width: 1366, height: 650 });
+    await region(page, 'Znodes').getByRole('tree').waitFor();
     await stopClock(page);
     const frames: TimedScreenshot[] = [];
-    const record = async (ms: number): Promise<void> => {
+    const record = async (): Promise<void> => {
       await advance(page, MOTION_FRAME_MS);
       const png = await page.screenshot({ animations: 'disabled' });
-      if (frames.at(-1)?.png.equals(png) !== true) frames.push({ png, ms });
+      const repeated = frames.at(-1)?.png.equals(png) === true ? frames.pop() : undefined;
+      frames.push({ png, ms: (repeated?.ms ?? 0) + MOTION_FRAME_MS });
     };
-    const rest = (ms: number): number => frames.push({ ...frames.pop()!, ms });
-    const followUntil = async (words: string): Promise<void> => {
-      for (let steps = 0; !(await story.textContent())!.includes(words); steps++) {
-        expect(steps, `Story never says "${words}"`).toBeLessThan(20);
-        await page.keyboard.press('n');
-        for (let ms = 0; ms <= COURSE_MAX_MS + 2 * MOTION_FRAME_MS; ms += MOTION_FRAME_MS) await record(MOTION_FRAME_MS);
-        rest(1600);
-      }
-    };
-    await followUntil('so it confirms');
+    for (let ms = 0; ms < 2000; ms += MOTION_FRAME_MS) await record();
     await page.getByRole('button', { name: 'Kill the leader' }).dispatchEvent('click');
-    await record(MOTION_FRAME_MS);
-    await record(MOTION_FRAME_MS);
-    rest(1600);
-    await followUntil('now leads epoch 2');
-    rest(5000);
+    while ((await latestResult(page).count()) === 0) await record();
+    for (let ms = 0; ms < 1000; ms += MOTION_FRAME_MS) await record();
+    frames.push({ ...frames.pop()!, ms: 6000 });
 
     const animation = animatedPng(frames);
     // The web UI embeds everything in docs/images, so the animation has its own folder.
     mkdirSync('docs/animations', { recursive: true });
-    writeFileSync('docs/animations/write-and-failover.png', animation);
+    writeFileSync('docs/animations/failover.png', animation);
     expect(animation.length).toBeLessThan(BYTES_MAX);
   });
 
   test('five servers are split and healed', { timeout: 1_200_000 }, async () => {
-    const page = await openWithClock('#s=basics/live-ensemble', { width: 1366, height: 650 });
+    const page = await openWithClock('#s=basics/live-group', { width: 1366, height: 650 });
     await region(page, 'Znodes').getByRole('tree').waitFor();
     await runCommand(page, '5 servers');
     await page.getByRole('button', { name: 'Split the network' }).waitFor();
@@ -108,15 +96,17 @@ suite('browser', findChromium(), (chromium) => {
     await saveLabeled(page, 'docs/images/workbench.png');
     await playUntil(shows(latestResult(page)));
     await page.getByRole('button', { name: 'Heal the partition' }).dispatchEvent('click', { detail: 1 });
-    await playUntil(shows(page.locator('.story-open[data-lasting]')));
-    await latestResult(page).dispatchEvent('click');
+    const result = page.locator('.result-row').last();
+    await playUntil(shows(page.locator('.story-open[data-lasting]', { hasText: 'SNAP' })));
+    await playUntil(shows(result));
+    await result.dispatchEvent('click');
     await playUntil(shows(region(page, 'Result').getByText('discarded')));
     await playUntil(async () => !(await shows(page.locator('.result-card[data-running]'))()));
     await page.screenshot({ path: 'docs/images/workbench-healed.png', animations: 'disabled' });
   });
 
   test('a link is made lossy', { timeout: 300_000 }, async () => {
-    const page = await bench.openWindow('#s=basics/live-ensemble&seed=1&e=900', { viewport: { width: 1440, height: 650 } });
+    const page = await bench.openWindow('#s=basics/live-group&seed=1&e=900', { viewport: { width: 1440, height: 650 } });
     await atEvent(page, 900);
     // At this time, no message covers the link.
     await runCommand(page, '4s');
