@@ -66,6 +66,25 @@ const EMBEDDED_SUBJECTS = [
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt, openFast } = workbench(chromium);
 
+  test("the prompt prints zkCli's output where a row says less, and explains the shell's own commands", async () => {
+    const page = await open(DEFAULT_ADDRESS, LAPTOP);
+    const prompt = page.getByRole('textbox', { name: 'Command for alice' });
+    const output = page.getByRole('textbox', { name: 'Output of the command' });
+    const send = async (text: string): Promise<void> => {
+      await prompt.fill(text);
+      await prompt.press('Enter');
+    };
+
+    await send('get /nothing\nls /\nstat /online/bob');
+    await expect
+      .poll(() => output.inputValue())
+      .toMatch(/^> get \/nothing\nNode does not exist.*\n> stat \/online\/bob\ncZxid[^]*ephemeralOwner/);
+    await send('help');
+    await expect.poll(() => output.inputValue()).toMatch(/^create \/a hello\n/);
+    await send('history');
+    await page.getByText('This prompt has no “history”').waitFor();
+  });
+
   test('a scenario shows what comes next and its end, where Next stops and offers to go on', async () => {
     const page = await open('#s=services/configuration', LAPTOP);
     const end = button(page, /The end: \d+ expectations to check/);

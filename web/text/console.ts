@@ -11,8 +11,9 @@ export const CONSOLE_TEXT = {
   isOver: (client: string): string => `${client}'s session has ended.`,
   isFault: (verb: string): string =>
     `A client can’t run “${verb}”. To break or repair something, click a server in the picture, or use the buttons below it.`,
+  isMissing: (word: string): string => `This prompt has no “${word}”. Up and Down recall earlier commands, and “help” lists examples.`,
   open: 'Open a new session',
-  answer: 'Answer to the four-letter word',
+  answer: 'Output of the command',
   silent: 'ok',
   spoken: (client: string, output: string): string => `${client}: ${output}`,
   stat: 'Stat',

@@ -49,7 +49,7 @@ function Console({ node, isFixed = false }: { readonly node: number; readonly is
             <summary>{CONSOLE_TEXT.examples}</summary>
             <CommandButtons label={CONSOLE_TEXT.examples} words={EXAMPLE_COMMANDS} />
           </details>
-          <ConsolePrompt />
+          <ConsolePrompt hasLog />
         </>
       )}
     </div>

@@ -14,7 +14,7 @@ import { isAnsweredSince, listenForReply, SpokenReplies } from './SpokenReplies.
 import './console.css';
 
 const CHOICES_MAX = 12;
-const ANSWER_ROWS = 9;
+const ANSWER_ROWS = 13;
 /** A longer command is mostly data, and isn't completed. */
 const COMPLETED_LENGTH_MAX = 1000;
 /** A longer command gets a line of its own, and most of the pane's height. */
@@ -22,11 +22,19 @@ const LONG_COMMAND_MIN = 120;
 /** For browsers that can't size a field by its content. */
 const CHARACTERS_PER_ROW = 32;
 
-export function ConsolePrompt({ canChooseClient = false }: { readonly canChooseClient?: boolean }): ReactElement | null {
+interface PromptProps {
+  readonly canChooseClient?: boolean;
+  /** Whether zkCli's output is already listed above the prompt. */
+  readonly hasLog?: boolean;
+}
+
+export function ConsolePrompt({ canChooseClient = false, hasLog = false }: PromptProps): ReactElement | null {
   const node = useStore((state) => state.consoleNode);
   const name = useStore((state) => state.run?.nodes.find((each) => each.node === node)?.name);
   const { text, awaited, unsent, scenario, ...output } = promptStore.use();
-  const { error, answer } = useStore((state) => state.scenario === scenario) ? output : { error: '', answer: '' };
+  const isCurrent = useStore((state) => state.scenario === scenario);
+  const error = isCurrent ? output.error : '';
+  const answer = isCurrent ? [output.answer, hasLog ? '' : output.printed].join('\n').trim() : '';
   const completion = useCompletion(node, text);
   const errorId = useId();
   if (name === undefined) return null;

@@ -1,5 +1,7 @@
 /** What's typed at the prompt, and how it enters the run. As in zkCli, a command starts after the previous one's answer. */
+import type { ConsoleEntry } from '../../../src/view/console/view-model.ts';
 import { isUsersRequest, WRITE_STEPS } from '../../../src/view/live/shown-steps.ts';
+import { EXAMPLE_COMMANDS } from '../../../src/zookeeper/client/zkcli-examples.ts';
 import { announce } from '../../browser/announce.ts';
 import { createStore } from '../../browser/create-store.ts';
 import type { SkippedRequests } from '../../protocol/protocol.ts';
@@ -23,6 +25,8 @@ export const promptStore = createStore<{
   readonly text: string;
   readonly error: string;
   readonly answer: string;
+  /** What zkCli prints for the latest commands, if that says more than their rows in Story. */
+  readonly printed: string;
   /** The scenario that the error or the answer is about. */
   readonly scenario: State['scenario'] | null;
   /** Whether nothing was typed since the last command, so that Ctrl+Z is meant for that command. */
@@ -33,13 +37,13 @@ export const promptStore = createStore<{
   readonly awaited: SentCommand | null;
   /** How many commands have yet to enter the run. */
   readonly unsent: number;
-}>({ text: '', error: '', answer: '', scenario: null, isJustSent: false, back: 0, awaited: null, unsent: 0 });
+}>({ text: '', error: '', answer: '', printed: '', scenario: null, isJustSent: false, back: 0, awaited: null, unsent: 0 });
 
 /** The runs in which the user has typed a write, by their turns' signal. */
 const writtenRuns = new WeakSet<AbortSignal>();
 
 export function writeCommand(text: string): void {
-  promptStore.set({ text, error: '', answer: '', back: 0, isJustSent: false });
+  promptStore.set({ text, error: '', answer: '', printed: '', back: 0, isJustSent: false });
 }
 
 /** Sends each command of the text. An invalid one returns to the prompt, with those after it. Resolves to whether any entered the run. */
@@ -72,6 +76,18 @@ export async function sendCommands(client: string, text: string): Promise<boolea
   return isSent;
 }
 
+/** Shows the errors and the Stat blocks among the replies after this event, each below its command. */
+export function printReplies(entries: readonly ConsoleEntry[], since: number): void {
+  const lines = entries.flatMap(({ kind, event, lines: output }, i) => {
+    const saysMore = kind === 'failed' || (kind === 'answered' && output.length > 1);
+    if (event <= since || !saysMore) return [];
+
+    const command = entries.slice(0, i).findLast((entry) => entry.kind === 'asked');
+    return [...(command === undefined ? [] : [`> ${command.lines.join(' ')}`]), ...output];
+  });
+  if (lines.length > 0) promptStore.set({ printed: lines.join('\n') });
+}
+
 /** Ends the slow motion of the user's requests, and goes to the latest one's answer if that's near. A lesson keeps its own pace. */
 async function finishLatestRequest(turn: Turn): Promise<void> {
   if (getState().lessonProgress !== null) return;
@@ -81,13 +97,13 @@ async function finishLatestRequest(turn: Turn): Promise<void> {
   hurryRequests();
 }
 
-/** Returns whether the command was a four-letter word. */
+/** Returns whether the command was `help` or one of ZooKeeper's four-letter words. */
 async function answerWord(turn: Turn, text: string): Promise<boolean> {
   if (!/^[a-z]{4}(?:\s+\w\S*)?$/.test(text)) return false;
 
   const { selection, consoleNode } = getState();
   const selected = selection?.kind === 'server' ? selection.node : null;
-  const answer = await ask(turn, 'fourLetterWord', { text, selected, client: consoleNode });
+  const answer = text === 'help' ? EXAMPLE_COMMANDS.join('\n') : await ask(turn, 'fourLetterWord', { text, selected, client: consoleNode });
   if (typeof answer !== 'string') return false;
 
   announce(answer);

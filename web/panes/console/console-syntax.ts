@@ -3,6 +3,8 @@ import { CONSOLE_TEXT } from '../../text/console.ts';
 
 /** Script verbs that people try as commands. zkCli has none of them. */
 const FAULT = /^(?:kill|crash|stop|start|restart|pause|resume|isolate|partition|cut|heal|mend|power-loss|wipe)\b/i;
+/** Commands of zkCli's own shell, which send no request. */
+const SHELL_COMMAND = /^(?:history|redo|printwatches|quit|version)\b/;
 const EXAMPLE = /(?<=\n {2}For example: )(\S+): (.*)/;
 /** A word of zkCli, which may be quoted, or the end of a line. */
 const TOKEN = /(?:"[^"]*"|'[^']*')+|\S+|\n/g;
@@ -26,6 +28,8 @@ export function splitCommands(text: string): string[] {
 export function rewriteErrorForConsole(error: string, command = ''): string {
   const [verb] = FAULT.exec(command) ?? [];
   if (verb !== undefined) return CONSOLE_TEXT.isFault(verb);
+  const [word] = SHELL_COMMAND.exec(command) ?? [];
+  if (word !== undefined) return CONSOLE_TEXT.isMissing(word);
 
   return error.replace(EXAMPLE, (_, key: string, value: string) => {
     const server = key === 'move' ? /\bto: ([^\s,}]+)/.exec(value)?.[1] : undefined;
