@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { mayHaveRunDifferently } from '../../src/base/corrections.ts';
+import { resolveLinkedName } from '../../src/scenario/legacy-names.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { readFragment } from '../../src/scenario/share/fragment.ts';
 import { parseScenarioOrRecording } from '../../src/simulation/recording-run.ts';
@@ -83,6 +84,11 @@ test.for(['trunc-forgets-fsync', 'purge-meets-snap'])('%s passes on `fixed`, and
   const text = readFileSync(`test/zookeeper/zab/unsaved-history/${name}.yaml`, 'utf8');
   expect(runToEnd(openRun(parseScenario(text, name), {}))).toMatchObject({ ok: true, violation: null });
   expect(play(`${text}preset: 3.9.5`)).toEqual(play(`${text}preset: 3.9.5\ntraceVersion: 0.13.0`));
+});
+
+test("a link to ZOOKEEPER-3231's scenario from 0.13.0 keeps its trace, in which a sync overlaps the purge", () => {
+  const text = readFileSync(`scenarios/${resolveLinkedName('bugs/zookeeper-3231', '0.13.0')}.yaml`, 'utf8');
+  expect(play(text)).toEqual({ traceHash: '779fb7e752497a5c', violated: 'I-BOOT' });
 });
 
 const BROKEN_PREMISES = 'test/zookeeper/zab/broken-premises';
