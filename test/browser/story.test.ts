@@ -79,6 +79,8 @@ suite('browser', findChromium(), (chromium) => {
     await expect
       .poll(() => output.inputValue())
       .toMatch(/^> get \/nothing\nNode does not exist.*\n> stat \/online\/bob\ncZxid[^]*ephemeralOwner/);
+    await page.getByRole('button', { name: 'Kill the leader' }).click();
+    await output.waitFor({ state: 'detached' });
     await send('help');
     await expect.poll(() => output.inputValue()).toMatch(/^create \/a hello\n/);
     await send('history');

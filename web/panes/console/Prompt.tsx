@@ -9,7 +9,7 @@ import { useQuery } from '../../run/use-query.ts';
 import { isRunPlaying } from '../../store/playback.ts';
 import { getState, update, useStore } from '../../store/store.ts';
 import { CONSOLE_TEXT } from '../../text/console.ts';
-import { promptStore, sendCommands, writeCommand, type SentCommand } from './commands.ts';
+import { isOutputCurrent, promptStore, sendCommands, writeCommand, type SentCommand } from './commands.ts';
 import { isAnsweredSince, listenForReply, SpokenReplies } from './SpokenReplies.tsx';
 import './console.css';
 
@@ -33,8 +33,9 @@ export function ConsolePrompt({ canChooseClient = false, hasLog = false }: Promp
   const name = useStore((state) => state.run?.nodes.find((each) => each.node === node)?.name);
   const { text, awaited, unsent, scenario, ...output } = promptStore.use();
   const isCurrent = useStore((state) => state.scenario === scenario);
+  const isPrinted = useStore((state) => !hasLog && output.printed !== '' && isOutputCurrent(state, output.printedAt));
   const error = isCurrent ? output.error : '';
-  const answer = isCurrent ? [output.answer, hasLog ? '' : output.printed].join('\n').trim() : '';
+  const answer = isCurrent ? [output.answer, isPrinted ? output.printed : ''].join('\n').trim() : '';
   const completion = useCompletion(node, text);
   const errorId = useId();
   if (name === undefined) return null;

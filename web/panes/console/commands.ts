@@ -27,6 +27,8 @@ export const promptStore = createStore<{
   readonly answer: string;
   /** What zkCli prints for the latest commands, if that says more than their rows in Story. */
   readonly printed: string;
+  /** The event of the last reply in `printed`. */
+  readonly printedAt: number;
   /** The scenario that the error or the answer is about. */
   readonly scenario: State['scenario'] | null;
   /** Whether nothing was typed since the last command, so that Ctrl+Z is meant for that command. */
@@ -37,7 +39,7 @@ export const promptStore = createStore<{
   readonly awaited: SentCommand | null;
   /** How many commands have yet to enter the run. */
   readonly unsent: number;
-}>({ text: '', error: '', answer: '', printed: '', scenario: null, isJustSent: false, back: 0, awaited: null, unsent: 0 });
+}>({ text: '', error: '', answer: '', printed: '', printedAt: 0, scenario: null, isJustSent: false, back: 0, awaited: null, unsent: 0 });
 
 /** The runs in which the user has typed a write, by their turns' signal. */
 const writtenRuns = new WeakSet<AbortSignal>();
@@ -85,7 +87,13 @@ export function printReplies(entries: readonly ConsoleEntry[], since: number): v
     const command = entries.slice(0, i).findLast((entry) => entry.kind === 'asked');
     return [...(command === undefined ? [] : [`> ${command.lines.join(' ')}`]), ...output];
   });
-  if (lines.length > 0) promptStore.set({ printed: lines.join('\n') });
+  if (lines.length > 0) promptStore.set({ printed: lines.join('\n'), printedAt: Math.max(...entries.map(({ event }) => event)) });
+}
+
+/** Output goes when the user rewinds before it, and when a later fault needs Story's room. */
+export function isOutputCurrent({ cursor, live }: State, printedAt: number): boolean {
+  const isLaterFault = live.progress.rows.some(({ steps: [{ facts, event }] }) => facts.kind === 'fault' && event > printedAt);
+  return cursor.event >= printedAt && !isLaterFault;
 }
 
 /** Ends the slow motion of the user's requests, and goes to the latest one's answer if that's near. A lesson keeps its own pace. */
