@@ -12,8 +12,8 @@ import { lacks, type World } from './world.ts';
 export function changePaths<T>(world: World, change: () => T): T {
   const { tcp, datagrams = false } = world.config.network;
   const hasFixedRetries = tcp === undefined && !datagrams && !world.choosing;
-  const isCorrected = hasFixedRetries ? !lacks(world, 'simple-current-loss') : recoversLosses(world) && !lacks(world, 'tcp-path-changes');
-  if (!isCorrected) return change();
+  if (hasFixedRetries) return lacks(world, 'simple-current-loss') ? change() : changeFixedPaths(world, change);
+  if (!recoversLosses(world) || lacks(world, 'tcp-path-changes')) return change();
 
   const directions = [...peek(world.parts, world.links).slots.values()].flatMap((slot) => {
     const link = own(world.parts, slot);
@@ -25,11 +25,6 @@ export function changePaths<T>(world: World, change: () => T): T {
   const noticesEveryRate = !lacks(world, 'tcp-current-loss');
   for (const { slot, link, side, lossBefore } of directions) {
     const loss = qualityOn(world, link, side).lossPerMillion;
-    if (hasFixedRetries) {
-      if (loss !== lossBefore) changeFixedRetries(world, slot, side, loss < lossBefore);
-      continue;
-    }
-
     const hasLossChanged = loss !== lossBefore && (loss === 0 || noticesEveryRate);
     predictAgain(world, link, side, hasLossChanged);
     if (!hasLossChanged || loss > lossBefore || !isHeldBack(link.flows[side])) continue;
@@ -37,6 +32,20 @@ export function changePaths<T>(world: World, change: () => T): T {
     // A new sender resends what was held back. It must take over the other packets too, or the next change would miss them.
     if (noticesEveryRate) holdArrivals(world, link.flows[side]);
     afterPathChange(world, slot, side);
+  }
+  return result;
+}
+
+/** Touches only the links whose loss changes, because an action without an effect must leave the world as it is. */
+function changeFixedPaths<T>(world: World, change: () => T): T {
+  const lossOn = (slot: Ref<LinkPart>, side: Side): number => qualityOn(world, peek(world.parts, slot), side).lossPerMillion;
+  const slots = [...peek(world.parts, world.links).slots.values()];
+  const directions = slots.flatMap((slot) => ([0, 1] as const).map((side) => ({ slot, side, lossBefore: lossOn(slot, side) })));
+
+  const result = change();
+  for (const { slot, side, lossBefore } of directions) {
+    const loss = lossOn(slot, side);
+    if (loss !== lossBefore) changeFixedRetries(world, slot, side, loss < lossBefore);
   }
   return result;
 }
