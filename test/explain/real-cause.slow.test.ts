@@ -110,6 +110,17 @@ test("a refused read isn't explained as a write", async () => {
   expect(out.replaceAll(/\s+/g, ' ')).toContain('Only the preset "fixed" refuses such a read, and releases answer it');
 });
 
+test("the network isn't blamed for a quorum that a pending configuration lacks", async () => {
+  const members = [3, 4, 5].map((sid) => `server.${sid}=s${sid}:2888:3888;2181`).join(',');
+  const stdin = `ensemble: { reconfigEnabled: true, skipACL: true }
+clients: [{ name: alice, servers: s3, timeout: 40s }]
+script: [until: all serving, add: [s4, s5], until: all serving, kill: [s4, s5], wait: 30s,
+  { alice: "reconfig -members ${members}", async: true }, wait: 40s]
+expect: [leader elected]`;
+  const { code, out } = await zablab(['run', '-', '--bug', 'reconfig-unasked'], { stdin });
+  expect([code, out]).toEqual([1, expect.not.stringContaining('The network kept')]);
+});
+
 test('a SNAP says so if releases send a TRUNC instead', async () => {
   const story = async (...args: string[]) => (await zablab(['run', 'sync/sync-17-across-epochs', '--level', 'story', ...args])).out;
 
@@ -128,6 +139,7 @@ script: [until: all serving, alice: create /a, until: all has synced 1.2, kill: 
 
   expect(await story()).toContain('s3 with a SNAP (a full snapshot), where releases send a DIFF\n');
   expect(await story('--preset', '3.9.5')).toMatch(/s3 with a DIFF \(\d+ transactions\)\n/);
+  expect(await story('--preset', '3.4.14')).toContain('s3 with a SNAP (a full snapshot)\n');
 
   const session = openSession({ text, file: 'away.yaml' });
   moveTo(session, { end: true });

@@ -53,7 +53,8 @@ export function explainNoQuorum(scene: Scene, subject?: ServerHandle): Cause | n
   if (groups !== undefined) return causeOf('too-few-groups', {}, { blames: [...stops(voting), ...cuts] });
   const up = voting.filter((each) => running.includes(each)).length;
   const size = { voters: voters.length, quorum: Math.floor(voters.length / 2) + 1 };
-  if (up >= size.quorum) return causeOf('split', size, { blames: cuts });
+  // Without a cut, something else is in the way, such as a pending configuration.
+  if (up >= size.quorum) return cuts.length === 0 ? null : causeOf('split', size, { blames: cuts });
   return causeOf(
     'too-few-voters',
     { ...size, running: up, nonVoters: running.filter((each) => !voting.includes(each)).map(({ name }) => name) },
