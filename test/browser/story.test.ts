@@ -85,6 +85,8 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => output.inputValue()).toMatch(/^create \/a hello\n/);
     await send('history');
     await page.getByText('This prompt has no “history”').waitFor();
+    await prompt.pressSequentially('ls /');
+    expect(await prompt.inputValue()).toBe('ls /');
   });
 
   test('a scenario shows what comes next and its end, where Next stops and offers to go on', async () => {

@@ -1,5 +1,5 @@
 /** The zkCli prompt, in Story and in a client's console. Up and Down recall commands, Tab completes them, and Enter alone is Next. */
-import { useEffect, useId, useState, type KeyboardEvent, type ReactElement } from 'react';
+import { useEffect, useId, useRef, useState, type KeyboardEvent, type ReactElement } from 'react';
 import type { CommandCompletion } from '../../../src/view/console/completion.ts';
 import { redo, undo } from '../../run/branches.ts';
 import { sendQuery } from '../../run/connection.ts';
@@ -31,13 +31,12 @@ interface PromptProps {
 export function ConsolePrompt({ canChooseClient = false, hasLog = false }: PromptProps): ReactElement | null {
   const node = useStore((state) => state.consoleNode);
   const name = useStore((state) => state.run?.nodes.find((each) => each.node === node)?.name);
-  const { text, awaited, unsent, scenario, ...output } = promptStore.use();
-  const isCurrent = useStore((state) => state.scenario === scenario);
-  const isPrinted = useStore((state) => !hasLog && output.printed !== '' && isOutputCurrent(state, output.printedAt));
-  const error = isCurrent ? output.error : '';
-  const answer = isCurrent ? [output.answer, isPrinted ? output.printed : ''].join('\n').trim() : '';
+  const { text, awaited, unsent } = promptStore.use();
+  const { error, answer } = useOutput(hasLog);
+  const field = useRef<HTMLTextAreaElement>(null);
   const completion = useCompletion(node, text);
   const errorId = useId();
+  useEffect(() => selectInvalidLine(field.current, error), [error]);
   if (name === undefined) return null;
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
     const completed = completion === null ? text : completedText(text, completion);
@@ -58,16 +57,7 @@ export function ConsolePrompt({ canChooseClient = false, hasLog = false }: Promp
           after=" "
         />
       )}
-      {answer !== '' && (
-        <textarea
-          className="zk-answer"
-          translate="no"
-          readOnly
-          value={answer}
-          rows={Math.min(ANSWER_ROWS, answer.split('\n').length + 1)}
-          aria-label={CONSOLE_TEXT.answer}
-        />
-      )}
+      {answer !== '' && <Answer text={answer} />}
       <output id={errorId} className="error">
         {error}
       </output>
@@ -80,6 +70,7 @@ export function ConsolePrompt({ canChooseClient = false, hasLog = false }: Promp
           </b>
         )}
         <textarea
+          ref={field}
           className="zk-input"
           translate="no"
           rows={Math.max(text.split('\n').length, Math.ceil(text.length / CHARACTERS_PER_ROW))}
@@ -100,6 +91,23 @@ export function ConsolePrompt({ canChooseClient = false, hasLog = false }: Promp
       {awaited !== null && unsent === 0 && <PauseAtReply {...awaited} />}
     </div>
   );
+}
+
+function useOutput(hasLog: boolean): { readonly error: string; readonly answer: string } {
+  const { scenario, error, answer, printed, printedAt } = promptStore.use();
+  const isCurrent = useStore((state) => state.scenario === scenario);
+  const isPrinted = useStore((state) => !hasLog && printed !== '' && isOutputCurrent(state, printedAt));
+  return isCurrent ? { error, answer: [answer, isPrinted ? printed : ''].join('\n').trim() } : { error: '', answer: '' };
+}
+
+function Answer({ text }: { readonly text: string }): ReactElement {
+  const rows = Math.min(ANSWER_ROWS, text.split('\n').length + 1);
+  return <textarea className="zk-answer" translate="no" readOnly value={text} rows={rows} aria-label={CONSOLE_TEXT.answer} />;
+}
+
+/** The line stays for a correction, but typing the next command replaces it. */
+function selectInvalidLine(field: HTMLTextAreaElement | null, error: string): void {
+  if (field !== null && error !== '') field.setSelectionRange(0, field.value.search(/$/m));
 }
 
 /** While the user edits a command that takes several lines, Up and Down move between those. */
