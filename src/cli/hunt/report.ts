@@ -293,7 +293,7 @@ function formatHuntTotals(json: HuntJson, request: HuntRequest, terminal: Termin
       (text) => hangingIndent(escapeControlChars(text), columns),
     ),
     ...(request.out === undefined ? [] : [`Saved to ${request.out}`]),
-    ...(hasServed(json) ? [...walkAdviceLines(json, request), ...untestedChangeLines(json, request)] : []),
+    ...(hasServed(json) ? [...untestedChangeLines(json, request), ...walkAdviceLines(json, request)] : []),
     ...missedBugLines(json, request),
     ...nextHuntLines(json, request),
   ];
