@@ -35,6 +35,17 @@ test.for([
   expect(violations.map(harmLevelOf)).toEqual([harm]);
 });
 
+test.for(['cut: s2 > s3', 'pause: s2', 'dns: { server: s3, resolves: false }', 'hold: { type: NOTIFICATION, to: s2, times: 1000 }'])(
+  'a server that is locked out is excused only while "%s" lasts',
+  (fault) => {
+    const kindsWith = (line: string) =>
+      readPlantedBugs(['u05'])
+        .flatMap(({ scenario }) => violationsWith('u05', scenario.replace(/( *- )start: s2\n/, `$&$1${line}\n$1wait: 2min\n`)))
+        .map(({ kind }) => kind);
+    expect([kindsWith(fault), kindsWith(`{ ${fault}, for: 1s }`)]).toEqual([[], ['locked-out']]);
+  },
+);
+
 test('the default hunt finds a mistake in error handling, by failing a step', () => {
   const find = withPlantedBug('epoch-lock-kept', () => huntSeed(33));
   expect(find).toMatchObject({ property: 'I-STUCK', strategy: 'walks', repro: expect.stringMatching(/disk: .*fail: /) });
