@@ -105,8 +105,9 @@ suite('browser', findChromium(), (chromium) => {
     await page.keyboard.press('Control+Shift+z');
     await atEvent(page, 10_000);
     await page.getByRole('progressbar').waitFor({ state: 'detached' });
+    await page.getByText('switches its vote to s31').first().waitFor();
     // Each of these steps is several requests away.
-    for (const step of [/switches its vote to s31/, /s31 wins the election with a quorum/]) {
+    for (const step of [/s31 wins the election with a quorum/, /s31 proposes epoch 1/]) {
       await page.keyboard.press('n');
       await page.getByText(step).first().waitFor();
     }
