@@ -249,7 +249,7 @@ function partingSign(fault: Fault, servers: readonly LoggedServer[], rejoins: Ti
   const own = match.rule.id.startsWith('leader-') ? ownOutage(server, firstMs, rejoins) : dismissalSign(fault, arrivals);
   if (!isTimeout(fault)) return { ...own, fault };
 
-  // Whoever gives up waiting has heard nothing for a whole timeout.
+  // A server times out only after a whole syncLimit of silence.
   const limitMs = syncLimitMs(limitSettings(server, servers));
   const onset = limitMs === null ? { began: 'earlier' as const } : { fromMs: firstMs - limitMs };
   return { resumesMs: firstMs, ...own, ...onset, fault };
