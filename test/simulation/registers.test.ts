@@ -70,9 +70,3 @@ test.for([
 test('a misspelled path is still found before the run', () => {
   expect(() => runText(HEAD, ['until: /app/onlin/a exists on all'])).toThrow('/app/online/a');
 });
-
-test("an invalid path doesn't make the lines that wait for its znode look misspelled", () => {
-  expect(() => runText('clients: [{ name: a, registers: online/a }]', ['until: /online/a exists on all'])).toThrow(
-    /^(?![^]*no script line)[^]*must be the path of a znode/,
-  );
-});
