@@ -94,7 +94,7 @@ test.for<[Partial<HuntViewState>, RegExp, boolean]>([
     /answer in none\. .* Try bugs\/commit-with-minority/,
     true,
   ],
-  [{ effects: effectsOf(2) }, /^7 runs found nothing Tested .* in 6 of 7 runs, .* answer in 2\.$/, true],
+  [{ effects: effectsOf(2) }, /^7 runs found nothing Tested .* in 6 of 7 runs, .* answer in 2\. To find narrower races/, true],
   [
     { effects: effectsOf(2, 'sequenceWraps') },
     /^Inconclusive: .* your change to sequenceWraps affected .* Try bugs\/sequence-number-sticks/,
@@ -107,4 +107,21 @@ test.for<[Partial<HuntViewState>, RegExp, boolean]>([
   const subject = { name: 'your change', codeText: '', rules: ['commits'] };
   const verdict = verdictOf({ ...IDLE_HUNT, phase: 'over', target: 'change', runs: 7, order, subject, ...state });
   expect([[verdict.title, ...verdict.sentences].join(' '), verdict.isOpen]).toEqual([expect.stringMatching(text), isOpen]);
+});
+
+test.for<[object, Partial<HuntViewState>, boolean]>([
+  [{}, {}, true],
+  [{}, { effects: effectsOf(0) }, true],
+  [{}, { phase: 'running' }, false],
+  [{}, { cards: [cardOf('I-DUR', { harmlessRuns: 5 })] }, false],
+  [{ strategy: 'walks' }, {}, false],
+  [{ script: '[]' }, {}, false],
+  [{ mutations: [] }, {}, false],
+])('only a missed bug that walks could find suggests them: %j, %j', ([change, state, suggests]) => {
+  const settings = { preset: 'fixed', mutations: [MINE], strategy: 'thorough', ...change };
+  const order = { first: 1, settings } as unknown as HuntViewState['order'];
+  const subject = { name: 'your change', codeText: '', rules: [] };
+
+  const { sentences } = verdictOf({ ...IDLE_HUNT, phase: 'over', target: 'change', runs: 7, order, subject, ...state });
+  expect(sentences.some((text) => text.includes('Walks'))).toBe(suggests);
 });

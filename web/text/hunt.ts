@@ -105,6 +105,7 @@ export const VERDICT_TEXT = {
   stopped: 'The hunt was stopped, and later seeds might find more.',
   outdated: 'This result is for an earlier version of your code.',
   otherSeeds: 'Other seeds might find more.',
+  tryWalks: 'To find narrower races, choose the Walks strategy under Advanced.',
 } as const;
 
 export const HUNT_TEXT = {

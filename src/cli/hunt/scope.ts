@@ -4,7 +4,7 @@ import { escapeControlChars } from '../../base/text.ts';
 import { customMutationRules, isCustomMutation } from '../../mutations/custom-mutations.ts';
 import { getsLongSearch, OWN_CHANGE_SEEDS } from '../../search/hunt/own-change.ts';
 import { showedNoHarm } from '../../search/hunt/refinement-text.ts';
-import { APPLICATION_STRATEGY } from '../../search/strategies/strategy.ts';
+import { couldWalksHelp } from '../../search/hunt/walk-advice.ts';
 import type { HuntJson } from './json.ts';
 import { countRunsOfThisBuild } from './other-builds.ts';
 import { unusedOutFlag } from './output-directory.ts';
@@ -57,11 +57,10 @@ export function nextSeedLines(json: HuntJson, { out, merge, resume }: HuntReques
   return [`Ran ${ran}. To continue with new ones, add ${flagsAfter(last)}.`];
 }
 
-/** Suggests walks if a hunt missed its chosen bugs. They can't continue a script or run an application. */
-export function walkAdviceLines({ mutations, found, aborted, runs, strategy, script }: HuntJson, request: HuntRequest): string[] {
-  const isMiss = mutations.length > 0 && runs > 0 && found.length + aborted.length === 0;
-  const canWalk = strategy !== 'walks' && strategy !== APPLICATION_STRATEGY && script === undefined;
-  if (!isMiss || !canWalk || request.merge !== undefined) return [];
+/** Suggests walks if a hunt missed its chosen bugs. */
+export function walkAdviceLines(json: HuntJson, request: HuntRequest): string[] {
+  const isMiss = json.runs > 0 && json.found.length + json.aborted.length === 0;
+  if (!isMiss || !couldWalksHelp(json) || request.merge !== undefined) return [];
 
   const invariants = (request.property ?? []).map((id) => ` --invariant ${id}`).join('');
   return [

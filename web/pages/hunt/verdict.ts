@@ -5,6 +5,7 @@ import { harmLevelOf } from '../../../src/search/hunt/harm-level.ts';
 import { getsLongSearch, majorityNotes } from '../../../src/search/hunt/own-change.ts';
 import { describeFindings } from '../../../src/search/hunt/program-findings.ts';
 import { describeBrokenRule } from '../../../src/search/hunt/refinement-text.ts';
+import { couldWalksHelp } from '../../../src/search/hunt/walk-advice.ts';
 import { VERDICT_TEXT } from '../../text/hunt.ts';
 import { isSearching, rankCards, type HuntViewState } from './hunt-store.ts';
 
@@ -16,27 +17,28 @@ export interface HuntVerdict {
 }
 
 export function verdictOf(hunt: HuntViewState): HuntVerdict {
-  const { subject, programs, cards, aborted } = hunt;
+  const { subject, order, programs, cards, aborted } = hunt;
   const { title, isOpen } = outcomeOf(hunt);
   if (subject === null || (hunt.phase === 'over' && hunt.runs === 0)) return { title, sentences: [], isOpen };
 
   const counts = hunt.phase === 'over' && cards.length === 0 ? describeEffects(hunt, hunt.runs) : [];
-  const findings = describeFindings(programs, isOpen && cards.length + aborted.length === 0);
+  const isMiss = isOpen && cards.length + aborted.length === 0;
+  const findings = describeFindings(programs, isMiss);
+  const walks = isMiss && order !== null && couldWalksHelp(order.settings) ? [VERDICT_TEXT.tryWalks] : [];
   const withoutSuggestion = hunt.alteredScenarios === 'sought' ? VERDICT_TEXT.tryingScenarios : VERDICT_TEXT.writeScenario;
   const advice = untestedBugsOf(hunt).map(({ suggestion }) =>
     suggestion === null ? withoutSuggestion : VERDICT_TEXT.tryScenario(suggestion.scenario, suggestion.rule),
   );
-  if (advice.length > 0) return { title, sentences: [...counts, ...new Set(advice), ...findings], isOpen };
+  if (advice.length > 0) return { title, sentences: [...counts, ...new Set(advice), ...walks, ...findings], isOpen };
 
-  const tested = isSearching(hunt)
-    ? VERDICT_TEXT.testing(subject.name, hunt.order?.first)
-    : VERDICT_TEXT.tested(subject.name, hunt.order?.first);
+  const tested = isSearching(hunt) ? VERDICT_TEXT.testing(subject.name, order?.first) : VERDICT_TEXT.tested(subject.name, order?.first);
   const isHarmless = cards.every(({ refined }) => harmLevelOf(refined) === 'rule');
   const sentences = [
     isOpen ? `${tested} ${hunt.target === 'change' && isHarmless ? VERDICT_TEXT.notSafe : VERDICT_TEXT.otherSeeds}` : tested,
-    ...(hunt.isStopped && !isOpen && hunt.order?.goesOn === true ? [VERDICT_TEXT.stopped] : []),
+    ...(hunt.isStopped && !isOpen && order?.goesOn === true ? [VERDICT_TEXT.stopped] : []),
     ...(isOpen && isHarmless && cards.length > 0 ? majorityNotes(subject.rules) : []),
     ...counts,
+    ...walks,
     ...findings,
   ];
   return { title, sentences, isOpen };
