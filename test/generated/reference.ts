@@ -221,7 +221,7 @@ export function invariantsPage(): string {
         isOptional === true ? `${isHunted === true ? 'in hunts and ' : ''}on request` : 'always',
       ]),
     )}`,
-    "I-LIVE's time limit begins at a `calm` or `recover` line, which every hunt's run has. In a script without one, it isn't exercised.",
+    "I-LIVE's time limit begins at a `calm` or `recover` line, which every hunt's run has. In a script without one, it isn't exercised.\n",
     `## What ZooKeeper promises about sessions\n\n${table(
       ['Side', 'Promise', 'Invariant'],
       SESSION_PROMISES.map(([side, promise, ...breaks]) => [
