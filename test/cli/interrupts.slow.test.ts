@@ -92,6 +92,20 @@ test.concurrent.for(sampleWhere(SIGNALED, ([name]) => SAMPLE.includes(name)))(
   },
 );
 
+test("Ctrl-C doesn't wait for a benchmark's measurement to end", async ({ onTestFinished }) => {
+  const child = startNode([LAUNCHER, 'bench', '--json'], { stdio: ['ignore', 'pipe', 'pipe'] });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  const ended = Promise.all([text(child.stdout), once(child, 'exit')]);
+
+  // The first measurement begins right after the first line, with three seconds of warming up.
+  await once(child.stderr, 'data');
+  await pause(1000);
+  child.kill('SIGINT');
+
+  const [out, [code]] = await ended;
+  expect([code, JSON.parse(out)]).toMatchObject([130, { complete: false, figures: [] }]);
+});
+
 test.concurrent.for([
   ['run', ENDLESS],
   ['explore', 'models/one-write'],

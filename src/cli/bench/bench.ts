@@ -5,6 +5,7 @@ import { parseIntegerFlag } from '../io/integer-flag.ts';
 import { isDetailed, printResult, type CommandResult, type OutputFlags } from '../io/printer.ts';
 import { parseChoice } from '../io/run-options.ts';
 import { formatTable, type Terminal } from '../io/terminal.ts';
+import { runInterruptibly } from '../workers/watchdog.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { VERSION } from '../../base/version.ts';
 import type { Mutation } from '../../mutations/mutation.ts';
@@ -199,10 +200,15 @@ async function measureEachStep(
   onMeasured: () => void,
   terminal: Terminal,
 ): Promise<boolean> {
-  for (const [i, { what, measure }] of steps.entries()) {
+  for (const [i, { part, what, measure }] of steps.entries()) {
     if (terminal.errIsTerminal) terminal.err(`\r\u001B[2K${i + 1} of ${steps.length}: ${what}`);
     if (await terminal.breathe()) return false;
-    done.push(...(await measure()));
+
+    // A step can compute for minutes without a pause. Only the gateway's have servers to stop first.
+    const figures = await runInterruptibly(measure, { breakOnSigint: part !== 'gateway' });
+    if (figures === null) return false;
+
+    done.push(...figures);
     onMeasured();
   }
   return true;

@@ -1,5 +1,5 @@
 /** Interrupts endless loops in simulated code. Node can stop synchronous code only through the timeout of its vm module. */
-import { createContext, Script } from 'node:vm';
+import { createContext, Script, type RunningScriptOptions } from 'node:vm';
 import { onHeartbeat } from '../../base/heartbeat.ts';
 import { HangError, type ChunkHost } from '../../search/hunt/chunk.ts';
 import { startCpuClock, type Clock } from './clocks.ts';
@@ -10,11 +10,14 @@ const context = createContext({});
 
 /** Calls `work`. Returns null if it had to be interrupted after `limitMs`, or by Ctrl-C while the user's own rules may be running. */
 export function runWithTimeout<T extends object>(limitMs: number, work: () => T): T | null {
+  return withoutWatchingRules((breakOnSigint) => runInterruptibly(work, { timeout: limitMs, breakOnSigint }));
+}
+
+/** Calls `work`. Returns null if the timeout or Ctrl-C stopped it, whichever `options` allow. Nothing in it gets to clean up. */
+export function runInterruptibly<T extends object>(work: () => T, options: RunningScriptOptions): T | null {
   context['work'] = work;
   try {
-    return withoutWatchingRules(
-      (breakOnSigint) => CALL.runInContext(context, { timeout: limitMs, displayErrors: false, breakOnSigint }) as T,
-    );
+    return CALL.runInContext(context, { ...options, displayErrors: false }) as T;
   } catch (error) {
     const code = typeof error === 'object' && error !== null && 'code' in error ? error.code : null;
     // The vm module consumed the signal, but the command has to see it too.
