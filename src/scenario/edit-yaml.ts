@@ -1,6 +1,6 @@
 /** Changes one value in a user's YAML file, and keeps their comments and layout where it can. */
 import { isMap, isNode, isScalar, isSeq, parseDocument } from 'yaml';
-import { isSameValue, readPlainOrNull, valueAt, type YamlPath } from './yaml-text.ts';
+import { isSameValue, normalizeWhitespace, readPlainOrNull, valueAt, type YamlPath } from './yaml-text.ts';
 
 interface Span {
   readonly from: number;
@@ -14,17 +14,19 @@ const COMMENT = /(?<=^|\s)#.*\n/g;
 
 /** Returns a list as it's written, or '' if there's none at that path. */
 export function readListText(text: string, path: YamlPath): string {
-  const list = locateList(text, path);
-  return list === null ? '' : list.indent + text.slice(list.from, list.to);
+  const source = normalizeWhitespace(text);
+  const list = locateList(source, path);
+  return list === null ? '' : list.indent + source.slice(list.from, list.to);
 }
 
 /** `before` is a reformatted copy of the list at `path`, and `after` is that copy with an edit. Returns null if it's no longer a list. */
-export function withEditedList(source: string, path: YamlPath, before: string, after: string): string | null {
-  if (before === after) return source;
+export function withEditedList(text: string, path: YamlPath, before: string, after: string): string | null {
+  if (before === after) return text;
   const isEmpty = after.replaceAll(COMMENT, '').trim() === '';
   const wanted = isEmpty ? [] : readPlainOrNull(after);
   if (!Array.isArray(wanted)) return null;
 
+  const source = normalizeWhitespace(text);
   const list = locateList(source, path);
   if (list === null) return withValue(source, path, wanted);
 
@@ -40,9 +42,10 @@ export function withEditedList(source: string, path: YamlPath, before: string, a
 }
 
 /** Sets or removes a value. Returns null if an alias shares the value with another key. */
-export function withValue(source: string, path: YamlPath, value: unknown): string | null {
-  if (isSameValue(valueAt(readPlainOrNull(source), path), value)) return source;
+export function withValue(text: string, path: YamlPath, value: unknown): string | null {
+  if (isSameValue(valueAt(readPlainOrNull(text), path), value)) return text;
 
+  const source = normalizeWhitespace(text);
   const reformatted = reformatWithValue(source, path, value);
   if (reformatted === null) return null;
 

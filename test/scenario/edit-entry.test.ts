@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { Document, isCollection, visit } from 'yaml';
 import { replaceClicksSection } from '../../src/scenario/click.ts';
 import { removeEntry, replaceEntry, setEntry, withSeed } from '../../src/scenario/edit-entry.ts';
-import { withValue } from '../../src/scenario/edit-yaml.ts';
+import { readListText, withEditedList, withValue } from '../../src/scenario/edit-yaml.ts';
 import { withProgram } from '../../src/scenario/programs/embed.ts';
 import { withOption } from '../../src/scenario/programs/options.ts';
 import { withValues } from '../../src/scenario/variables.ts';
@@ -96,4 +96,18 @@ test('an edit inside braces keeps the numbers of later lines', () => {
   const text = 'studentFile: a.ts\nclients:\n  - { program: {\n        a.ts: x }, run: run }\nscript: [] # mine\n';
   const edited = withProgram(removeEntry(text, ['studentFile']), ['clients', 0, 'program'], NEW_FILES);
   expect(edited.split('\n')[4]).toBe('script: [] # mine');
+});
+
+test.for([
+  ['a byte order mark before an indented key', '\ufeff  a:\n    size: 3\n    script:\n      - wait: 1s # mine\n  b: x\n'],
+  ['line ends of a single CR', 'a:\r  size: 3\r  script:\r    - wait: 1s # mine\rb: x\r'],
+  ['no-break spaces', 'a:\n\u00a0\u00a0size: 3\n\u00a0\u00a0script:\n\u00a0\u00a0- wait: 1s # mine\nb: x\n'],
+])('a value and a list can be edited in a text with %s', ([, text]) => {
+  const resized = withValue(text!, ['a', 'size'], '4')!;
+  expect(readYaml(resized, 'after').plain).toEqual({ a: { size: '4', script: [{ wait: '1s' }] }, b: 'x' });
+
+  const longer = withEditedList(text!, ['a', 'script'], '- wait: 1s\n', '- wait: 1s\n- kill: s1\n')!;
+  expect(readYaml(longer, 'after').plain).toEqual({ a: { size: '3', script: [{ wait: '1s' }, { kill: 's1' }] }, b: 'x' });
+  expect(longer).toContain('# mine');
+  expect(readListText(text!, ['a', 'script']).trim()).toBe('- wait: 1s # mine');
 });
