@@ -1,6 +1,7 @@
 /** Clicks: actions that a person performed by hand during a run. A scenario file stores them as lines under `clicks`, beside the script. */
 import { formatDuration } from '../base/duration.ts';
 import { contentStart, FLOW_TOKEN } from './header.ts';
+import { alignWhitespace } from './whitespace.ts';
 
 export interface ManualAction {
   readonly after: number;
@@ -21,11 +22,15 @@ export interface ActionOrigins {
 export function replaceClicksSection(text: string, clicks: readonly ManualAction[]): string {
   const start = contentStart(text);
   if (text[start] === '{' && text.includes('}')) return text.slice(0, start + 1) + withFlowClicks(text.slice(start + 1), clicks);
-  const { before, after } = splitAroundClicks(text);
+
+  const source = alignWhitespace(text);
+  const { from, to } = locateClicks(source);
+  const [before, after] = [text.slice(0, from), text.slice(to)];
   if (clicks.length === 0) return before + after;
-  const head = before === '' || before.endsWith('\n') ? before : `${before}\n`;
+
+  const head = from === 0 || source[from - 1] === '\n' ? before : `${before}\n`;
   const lines = ['clicks:', ...clicks.map((click) => `  - ${formatClick(click)}`)];
-  return head + lines.map((line) => `${indentOfKeys(text)}${line}\n`).join('') + after;
+  return head + lines.map((line) => `${indentOfKeys(source)}${line}\n`).join('') + after;
 }
 
 /** In a flow mapping such as JSON, the clicks take the first line after the brace. */
@@ -55,20 +60,19 @@ function withoutFlowClicks(entries: string): string {
 
 function indentOfKeys(text: string): string {
   const start = contentStart(text);
-  const indent = text.slice(text.lastIndexOf('\n', start) + 1, start).replace(/^\ufeff/, '');
+  const indent = text.slice(text.lastIndexOf('\n', start) + 1, start);
   return /^ +$/.test(indent) ? indent : '';
 }
 
-/** Splits the text around its `clicks` section, which ends before the next top-level key. Without one, it splits where the document ends. */
-function splitAroundClicks(text: string): { readonly before: string; readonly after: string } {
+/** Finds the `clicks` section, which ends before the next top-level key. Without one, it finds where the document ends. */
+function locateClicks(text: string): { readonly from: number; readonly to: number } {
   const indent = indentOfKeys(text);
-  const bom = text.startsWith('\ufeff') ? '\ufeff' : '';
-  const lines = text.slice(bom.length).split(/(?<=\n)/);
+  const lines = text.split(/(?<=\n)/);
 
   const first = lines.findIndex((line) => line.startsWith(indent) && /^["']?clicks["']?[ \t]*:/.test(line.slice(indent.length)));
   if (first === -1) {
     const end = text.search(/^\.\.\.\s*$|$(?![^])/m);
-    return { before: text.slice(0, end), after: text.slice(end) };
+    return { from: end, to: end };
   }
 
   let end = first + 1;
@@ -79,7 +83,7 @@ function splitAroundClicks(text: string): { readonly before: string; readonly af
     if (!/^[ \t\]-]/.test(line)) break;
     end = i + 1;
   }
-  return { before: bom + lines.slice(0, first).join(''), after: lines.slice(end).join('') };
+  return { from: lines.slice(0, first).join('').length, to: lines.slice(0, end).join('').length };
 }
 
 /** Formats a click as a line of a scenario file, such as `{ at: 2.5s, after: 650, kill: s3 }`. */
@@ -103,6 +107,6 @@ function formatScalar(text: string): string {
 
 /** Edits everything but the `clicks` section, which then comes last. */
 export function editAroundClicks(text: string, edit: (rest: string) => string): string {
-  const { before, after } = splitAroundClicks(text);
-  return edit(before + after) + text.slice(before.length, text.length - after.length);
+  const { from, to } = locateClicks(alignWhitespace(text));
+  return edit(text.slice(0, from) + text.slice(to)) + text.slice(from, to);
 }

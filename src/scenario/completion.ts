@@ -2,7 +2,7 @@
  * Completion and hints for the scenario editor, based on the published schema. The text may be incomplete. It is parsed with a marker in place of the
  * word at the cursor, and syntax errors are ignored.
  */
-import { isMap, isPair, isScalar, isSeq, parseDocument, type Pair } from 'yaml';
+import { isMap, isPair, isScalar, isSeq, type Pair } from 'yaml';
 import { PROPERTY_IDS } from '../properties/catalog.ts';
 import { MUTATIONS } from '../mutations/catalog.ts';
 import { RELEASE_PRESETS } from '../mutations/presets.ts';
@@ -27,7 +27,8 @@ import { isKeyword } from './modifiers.ts';
 import { OPERATION_NAMES } from '../ensemble/request-pattern.ts';
 import { RESULT_NAMES } from './result-match.ts';
 import { PACKET_NAMES } from './packet-names.ts';
-import type { YamlPath } from './yaml-text.ts';
+import { alignWhitespace } from './whitespace.ts';
+import { parseDraft, type YamlPath } from './yaml-text.ts';
 
 export interface Suggestion {
   readonly label: string;
@@ -67,7 +68,8 @@ const WORD = /\$?[\w./-]*$/;
 const NAMED_CREATE = /\bcreate .*(?:\n +[a-z].*)*?(?:, |\n +)as: +([\w-]+)/g;
 
 /** Returns the suggestions at a cursor position; null for none. `scenarios` holds the names that the key `next` may list. */
-export function suggestionsAt(text: string, offset: number, scenarios: readonly string[] = []): SuggestionList | null {
+export function suggestionsAt(draft: string, offset: number, scenarios: readonly string[] = []): SuggestionList | null {
+  const text = alignWhitespace(draft);
   const from = offset - (WORD.exec(text.slice(0, offset))?.[0].length ?? 0);
   const to = offset + (/^[\w./-]*/.exec(text.slice(offset))?.[0].length ?? 0);
   const before = text.slice(text.lastIndexOf('\n', from - 1) + 1, from);
@@ -120,7 +122,7 @@ interface CursorContext {
 }
 
 function findCursorContext(marked: string): CursorContext | null {
-  const { contents } = parseDocument(marked, { schema: 'failsafe', strict: false, uniqueKeys: false, logLevel: 'silent' });
+  const { contents } = parseDraft(marked);
   return findMark(contents, []);
 }
 
@@ -254,7 +256,7 @@ function namesFor(naming: RefKind | null, text: string): readonly string[] {
 
 /** Names of the servers and clients in a text, which may have syntax errors. */
 function namesOf(text: string): NodeNames & { readonly groups: readonly string[] } {
-  const document = parseDocument(text, { schema: 'failsafe', strict: false, uniqueKeys: false, logLevel: 'silent' });
+  const document = parseDraft(text);
   const nameOf = (item: unknown): string[] => {
     const name = isMap(item) ? item.get('name') : isScalar(item) ? item.value : null;
     return typeof name === 'string' ? [name] : [];
@@ -274,13 +276,13 @@ function namesOf(text: string): NodeNames & { readonly groups: readonly string[]
 }
 
 function siteNamesIn(text: string): string[] {
-  const sites = parseDocument(text, { schema: 'failsafe', strict: false, uniqueKeys: false, logLevel: 'silent' }).get('sites');
+  const sites = parseDraft(text).get('sites');
   return isMap(sites) ? sites.items.flatMap(({ key }) => (isScalar(key) ? [String(key.value)] : [])) : [];
 }
 
 /** Returns the hint for the innermost key at the offset; null for none. */
 export function hintAt(text: string, offset: number): EditorHint | null {
-  const { contents } = parseDocument(text, { schema: 'failsafe', strict: false, uniqueKeys: false, logLevel: 'silent' });
+  const { contents } = parseDraft(text);
   const found = findPair(contents, [], offset);
   if (found === null) return null;
   const { path, from, to } = found;

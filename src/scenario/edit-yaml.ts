@@ -1,6 +1,7 @@
 /** Changes one value in a user's YAML file, and keeps their comments and layout where it can. */
-import { isMap, isNode, isScalar, isSeq, parseDocument } from 'yaml';
-import { isSameValue, normalizeWhitespace, readPlainOrNull, valueAt, type YamlPath } from './yaml-text.ts';
+import { isMap, isNode, isScalar, isSeq } from 'yaml';
+import { normalizeWhitespace } from './whitespace.ts';
+import { isSameValue, parseDraft, readPlainOrNull, valueAt, type YamlPath } from './yaml-text.ts';
 
 interface Span {
   readonly from: number;
@@ -66,7 +67,7 @@ function copyEntry(origin: string, target: string, path: YamlPath): string | nul
 
 /** Finds the whole lines of a key and its value. A missing key gets an empty span at the end of its map. */
 function locateEntry(text: string, path: YamlPath): Span | null {
-  const map = parseDocument(text, { schema: 'failsafe' }).getIn(path.slice(0, -1));
+  const map = parseDraft(text).getIn(path.slice(0, -1));
   if (!isMap(map)) return null;
 
   const entry = map.items.find(({ key }) => isScalar(key) && key.value === path.at(-1));
@@ -79,7 +80,7 @@ function locateEntry(text: string, path: YamlPath): Span | null {
 }
 
 function reformatWithValue(source: string, path: YamlPath, value: unknown): string | null {
-  const document = parseDocument(source, { schema: 'failsafe' });
+  const document = parseDraft(source);
   if (!isMap(document.getIn(path.slice(0, -1)))) return null;
   if (value === undefined) document.deleteIn(path);
   else document.setIn(path, value);
@@ -113,7 +114,7 @@ function splitItems(list: string): string[] {
 }
 
 function locateList(text: string, path: YamlPath): Span | null {
-  const node = parseDocument(text, { schema: 'failsafe' }).getIn(path);
+  const node = parseDraft(text).getIn(path);
   if (!isSeq(node) || !node.range) return null;
 
   const [from, end] = node.range;

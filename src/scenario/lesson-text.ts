@@ -1,12 +1,11 @@
 /** Reads what a lesson says, without checking the lesson or loading the simulator. */
-import { parseDocument } from 'yaml';
+import { readPlainOrNull, valueAt } from './yaml-text.ts';
 
 const PROSE_KEYS: readonly string[] = ['say', 'ask', 'why'];
 
 /** Returns the prose of each step: its text, its question, and the reasons for its answers. Empty if there are no steps to read. */
 export function readStepTexts(text: string): string[] {
-  const document = parseDocument(text);
-  const beats: unknown = document.errors.length === 0 ? Reflect.get(Object(document.toJS()), 'beats') : null;
+  const beats = valueAt(readPlainOrNull(text), ['beats']);
   return Array.isArray(beats) ? beats.map((beat) => proseIn(beat).join(' ').replaceAll(/\s+/g, ' ')) : [];
 }
 

@@ -1,7 +1,8 @@
 /** Edits a scenario's text to change the size of its ensemble, or to add clients. */
-import { isMap, isSeq, parseDocument, stringify, type Document } from 'yaml';
+import { isMap, isSeq, stringify, type Document } from 'yaml';
 import { withClientName } from '../zookeeper/client/workload.ts';
 import { isDemonstration } from './demonstration.ts';
+import { parseDraft } from './yaml-text.ts';
 
 /** Keys that describe or predict the run with the old size. */
 const SIZE_DEPENDENT_KEYS = ['about', 'expect', 'ask', 'answer', 'watch', 'beats', 'schedule', 'mark', 'clicks', 'explore'];
@@ -13,7 +14,7 @@ const STAGGER = '3ms';
  * result is an idle ensemble with two clients. `isStaggered` says whether the servers should start one after the other.
  */
 export function resizeEnsemble(text: string, oldNames: readonly string[], voters: number, observers: number, isStaggered = false): string {
-  const document = parseDocument(text, { schema: 'failsafe', logLevel: 'silent' });
+  const document = parseDraft(text);
   if (document.errors.length === 0 && isMap(document.contents)) {
     // Starting in the middle of a run only makes sense if that skips its setup, or if it has no end to lead up to.
     if (!text.includes('workload:') && !isDemonstration(document.toJS())) document.delete('begin');
@@ -60,7 +61,7 @@ const SPARES_ADDED = 4;
 
 /** Declares more clients, which stay down until a line starts them. `taken` lists the names of the servers and clients. */
 export function addSpareClients(text: string, taken: readonly string[]): string {
-  const document = parseDocument(text, { schema: 'failsafe', logLevel: 'silent' });
+  const document = parseDraft(text);
   const numbered = Array.from({ length: taken.length + SPARES_ADDED }, (_, i) => `client${i + 1}`);
   const names = [...SPARE_NAMES, ...numbered].filter((name) => !taken.includes(name)).slice(0, SPARES_ADDED);
   if (!isSeq(document.get('clients'))) document.set('clients', document.createNode([]));

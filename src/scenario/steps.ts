@@ -1,6 +1,8 @@
 /** Lists the script lines and clicks of a scenario's text, each with the edit that turns it off or on. */
-import { isMap, isNode, isScalar, isSeq, parseDocument, type Pair, type YAMLMap } from 'yaml';
+import { isMap, isNode, isScalar, isSeq, type Pair, type YAMLMap } from 'yaml';
 import { actorKey } from './modifiers.ts';
+import { alignWhitespace } from './whitespace.ts';
+import { parseDraft } from './yaml-text.ts';
 
 export interface ScriptStep {
   readonly section: 'script' | 'clicks';
@@ -21,8 +23,9 @@ export interface TextEdit {
 }
 
 /** Lists the steps that can be recognized. The text may have syntax errors. */
-export function listScriptSteps(text: string): ScriptStep[] {
-  const document = parseDocument(text, { schema: 'failsafe', strict: false, uniqueKeys: false, logLevel: 'silent' });
+export function listScriptSteps(draft: string): ScriptStep[] {
+  const text = alignWhitespace(draft);
+  const document = parseDraft(text);
   return (['script', 'clicks'] as const).flatMap((section) => {
     const list = document.getIn([section], true);
     if (!isSeq(list)) return [];
@@ -34,8 +37,9 @@ export function listScriptSteps(text: string): ScriptStep[] {
 }
 
 /** Returns the edit that adds a script line after the one at the offset, or at the end of the script. `alice` stands for the first client. */
-export function insertLineEdit(text: string, offset: number, line: string): TextEdit {
-  const document = parseDocument(text, { schema: 'failsafe', strict: false, uniqueKeys: false, logLevel: 'silent' });
+export function insertLineEdit(draft: string, offset: number, line: string): TextEdit {
+  const text = alignWhitespace(draft);
+  const document = parseDraft(text);
   const client = [document.getIn(['clients', 0, 'name']), document.getIn(['clients', 0])].find((name) => typeof name === 'string');
   const own = line.replace(/^alice:/, () => `${client ?? 'alice'}:`);
   const lineEnd = (at: number): number => `${text}\n`.indexOf('\n', text.slice(0, at).trimEnd().length);

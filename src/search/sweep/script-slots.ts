@@ -1,6 +1,7 @@
 /** Adds lines to a script and leaves the rest of the user's text as it is, with its comments and layout. */
-import { isMap, isNode, isSeq, parseDocument, type YAMLSeq } from 'yaml';
+import { isMap, isNode, isSeq, type YAMLSeq } from 'yaml';
 import type { SourceLocation } from '../../scenario/input-error.ts';
+import { parseDraft } from '../../scenario/yaml-text.ts';
 
 /** A place where lines can be added. */
 export interface ScriptSlot {
@@ -43,7 +44,7 @@ export function lineAt(text: string, offset: number): number {
 }
 
 function readScript(text: string): YAMLSeq | null {
-  const script = parseDocument(text, { schema: 'failsafe', keepSourceTokens: true }).get('script', true);
+  const script = parseDraft(text).get('script', true);
   return isSeq(script) ? script : null;
 }
 

@@ -3,6 +3,7 @@ import type { ManualAction } from '../../scenario/click.ts';
 import { removeEntry, setEntry } from '../../scenario/edit-entry.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario, type Scenario } from '../../scenario/parse-scenario.ts';
+import { normalizeWhitespace } from '../../scenario/whitespace.ts';
 import { failsRun } from '../../simulation/outcome.ts';
 import { openRun, runToEnd, type RunOptions } from '../../simulation/run-scenario.ts';
 import { writeHuntedScript } from '../from-script/hunted-script.ts';
@@ -17,7 +18,7 @@ export function listSweepSeeds([first, last]: readonly [number, number] = SWEEP_
 
 /** Writes the choices of flags, a link, or the workbench into the text, so that each finding fails without them. */
 export function writeSweptText(own: Scenario, chosen: RunOptions, clicks: readonly ManualAction[]): string {
-  let text = own.source.replace(/^\ufeff/, '').replaceAll('\r\n', '\n');
+  let text = normalizeWhitespace(own.source).replaceAll('\r\n', '\n');
   for (const key of ['seed', 'preset', 'mutations', 'mode', 'check'] as const)
     if (chosen[key] !== undefined) text = setEntry(text, key, JSON.stringify(chosen[key]));
   if (clicks.length > 0) {
