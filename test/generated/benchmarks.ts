@@ -118,10 +118,10 @@ The invariants and strategies were written with all these bugs in view, so expec
 
 To see how well hunts find mistakes in [applications](applications.md), run \`npx zablab bench applications\`.
 
-\`npm run hunt:release\` counts alarms, which are violations that no known bug explains. It hunts \`scripts/housekeeping.yaml\` with walks:
+\`npm run hunt:release\` counts alarms, which are violations that no known bug explains:
 
 ${table(['Preset or scenario', 'Seeds', 'Alarms'], alarmRows)}
-Other seeds may raise an alarm. It can be a new bug, a flawed check, or a setting that stops ZooKeeper too, such as \`leaderConnectDelayDuringRetryMs: 0\`.
+The housekeeping scenario is hunted with walks. Other seeds may raise an alarm. It can be a new bug, a flawed check, or a setting that stops ZooKeeper too, such as \`leaderConnectDelayDuringRetryMs: 0\`.
 So [confirm](real-servers.md) a counterexample on \`fixed\` before you report it to ZooKeeper.
 `;
 }
