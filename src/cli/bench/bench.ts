@@ -77,20 +77,20 @@ function scaleSteps(isQuick: boolean): Omit<BenchStep, 'part'>[] {
   ];
 }
 
-function librarySteps(isQuick: boolean): Omit<BenchStep, 'part'>[] {
+function librarySteps(isQuick: boolean, { signal }: Terminal): Omit<BenchStep, 'part'>[] {
   const repetitions = isQuick ? 1 : 5;
   return [
-    { what: 'lock test', measure: async () => [await measureLock(isQuick ? 1 : 100)] },
-    { what: 'writes from a program', measure: async () => [await measureWrites(repetitions, isQuick ? 50 : 3000)] },
-    { what: 'many seeds', measure: async () => [await measureSeeds(repetitions, isQuick ? 2 : 100)] },
+    { what: 'lock test', measure: async () => [await measureLock(isQuick ? 1 : 100, signal)] },
+    { what: 'writes from a program', measure: async () => [await measureWrites(repetitions, isQuick ? 50 : 3000, signal)] },
+    { what: 'many seeds', measure: async () => [await measureSeeds(repetitions, isQuick ? 2 : 100, signal)] },
   ];
 }
 
-function experimentSteps(isQuick: boolean): Omit<BenchStep, 'part'>[] {
+function experimentSteps(isQuick: boolean, { signal }: Terminal): Omit<BenchStep, 'part'>[] {
   return [
-    { what: 'the failover experiment', measure: () => measureFailoverCost(isQuick ? 1 : 20) },
-    { what: 'outages', measure: () => measureOutages(isQuick ? 1 : 100) },
-    { what: "the paper's Table 1", measure: async () => [await measurePaperDeviation(isQuick)] },
+    { what: 'the failover experiment', measure: () => measureFailoverCost(isQuick ? 1 : 20, signal) },
+    { what: 'outages', measure: () => measureOutages(isQuick ? 1 : 100, signal) },
+    { what: "the paper's Table 1", measure: async () => [await measurePaperDeviation(isQuick, signal)] },
   ];
 }
 
@@ -185,8 +185,8 @@ function listSteps(part: BenchPart | undefined, isQuick: boolean, real: ZooKeepe
   const all: BenchStep[] = [
     ...simulatorSteps(isQuick).map((step) => ({ part: 'simulator', ...step }) as const),
     ...scaleSteps(isQuick).map((step) => ({ part: 'scale', ...step }) as const),
-    ...librarySteps(isQuick).map((step) => ({ part: 'library', ...step }) as const),
-    ...experimentSteps(isQuick).map((step) => ({ part: 'experiments', ...step }) as const),
+    ...librarySteps(isQuick, terminal).map((step) => ({ part: 'library', ...step }) as const),
+    ...experimentSteps(isQuick, terminal).map((step) => ({ part: 'experiments', ...step }) as const),
     ...gatewaySteps(isQuick, real).map((step) => ({ part: 'gateway', ...step }) as const),
     ...(part === 'applications' ? applicationSteps(isQuick, terminal).map((step) => ({ part, ...step })) : []),
   ];
@@ -202,11 +202,12 @@ async function measureEachStep(
 ): Promise<boolean> {
   for (const [i, { part, what, measure }] of steps.entries()) {
     if (terminal.errIsTerminal) terminal.err(`\r\u001B[2K${i + 1} of ${steps.length}: ${what}`);
-    if (await terminal.breathe()) return false;
+    // breakOnSigint would lose a signal that's still queued, and it takes two turns of the event loop to deliver one.
+    if ((await terminal.breathe()) || (await terminal.breathe())) return false;
 
-    // A step can compute for minutes without a pause. Only the gateway's have servers to stop first.
+    // breakOnSigint stops a step before its first await, and the signal stops it later. The gateway's steps have servers to stop first.
     const figures = await runInterruptibly(measure, { breakOnSigint: part !== 'gateway' });
-    if (figures === null) return false;
+    if (figures === null || terminal.signal.aborted) return false;
 
     done.push(...figures);
     onMeasured();

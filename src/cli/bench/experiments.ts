@@ -15,9 +15,11 @@ const PAPER_THROUGHPUT: Readonly<Record<string, Readonly<Record<string, number>>
 };
 
 /** `runs` has each cell's deviation in percent: reads, then writes, for each size. A quick run has too few clients to come close. */
-export async function measurePaperDeviation(isQuick: boolean): Promise<BenchmarkResult> {
+export async function measurePaperDeviation(isQuick: boolean, signal: AbortSignal): Promise<BenchmarkResult> {
   const text = readBuiltInScenario('experiments/ensemble-size');
-  const result = await (isQuick ? runExperiment(text.replace('count: 250', 'count: 1'), { set: { servers: 3 } }) : runExperiment(text));
+  const result = await (isQuick
+    ? runExperiment(text.replace('count: 250', 'count: 1'), { set: { servers: 3 }, signal })
+    : runExperiment(text, { signal }));
   const runs = result.settings.flatMap(({ values }, setting) =>
     Object.entries(PAPER_THROUGHPUT[values['servers'] ?? ''] ?? {}).map(
       ([kind, paper]) => 100 * (medianOf(result, setting, `${kind} throughput`) / paper - 1),
@@ -26,20 +28,21 @@ export async function measurePaperDeviation(isQuick: boolean): Promise<Benchmark
   return makeBenchmarkResult('paper-deviation', { value: Math.max(...runs.map(Math.abs)), runs });
 }
 
-export async function measureOutages(seeds: number): Promise<BenchmarkResult[]> {
+export async function measureOutages(seeds: number, signal: AbortSignal): Promise<BenchmarkResult[]> {
   const text = readBuiltInScenario('experiments/failover').replace(/^preset: .*/m, 'preset: 3.8.0');
-  const result = await runExperiment(text, { set: { fault: ['kill', 'pause'], tick: '2s' }, seeds: `1..${seeds}` });
+  const result = await runExperiment(text, { set: { fault: ['kill', 'pause'], tick: '2s' }, seeds: `1..${seeds}`, signal });
   return (['outage-kill', 'outage-pause'] as const).map((id, setting) =>
     makeBenchmarkResult(id, { value: medianOf(result, setting, 'app outage') / 1000, runs: [] }),
   );
 }
 
 /** Memory is compared between the middle and the end, so that compiled code doesn't count. */
-export async function measureFailoverCost(seeds: number): Promise<BenchmarkResult[]> {
+export async function measureFailoverCost(seeds: number, signal: AbortSignal): Promise<BenchmarkResult[]> {
   const heaps: number[] = [];
   const start = cpuMs();
   const { runs } = await runExperiment(readBuiltInScenario('experiments/failover'), {
     seeds: `1..${seeds}`,
+    signal,
     onProgress: (done, total) => {
       if (done === total / 2 || done === total) heaps.push(heapBytes());
     },

@@ -1,4 +1,5 @@
 /** Measures user programs: a test of a lock, single writes compared with the same writes in a script, and one test under many seeds. */
+import { setImmediate } from 'node:timers/promises';
 import { forSeeds } from '../../library/for-seeds.ts';
 import { simulate } from '../../library/simulate.ts';
 import type { Client, Simulation } from '../../library/simulate-types.d.ts';
@@ -10,17 +11,17 @@ import { quantile, type Measurement } from './measure.ts';
 const CLIENT_NAMES = ['alice', 'bob', 'carol'];
 const TURNS = 5;
 
-export async function measureLock(repetitions: number): Promise<BenchmarkResult> {
-  return makeBenchmarkResult('lock-test', await measureCpuTime(repetitions, () => lockTest(simulate({ clients: CLIENT_NAMES }))));
+export async function measureLock(repetitions: number, signal: AbortSignal): Promise<BenchmarkResult> {
+  return makeBenchmarkResult('lock-test', await measureCpuTime(repetitions, signal, () => lockTest(simulate({ clients: CLIENT_NAMES }))));
 }
 
 /** Measures sequential writes, each awaited before the next, by a program and by a script. */
-export async function measureWrites(repetitions: number, writes: number): Promise<BenchmarkResult> {
+export async function measureWrites(repetitions: number, writes: number, signal: AbortSignal): Promise<BenchmarkResult> {
   const rateOf = ({ value, runs }: Measurement): Measurement => ({
     value: (writes / value) * 1000,
     runs: runs.map((ms) => (writes / ms) * 1000),
   });
-  const byProgram = await measureCpuTime(repetitions, async () => {
+  const byProgram = await measureCpuTime(repetitions, signal, async () => {
     const sim = simulate({ clients: ['alice'] });
     await sim.run(async () => {
       await sim.clients['alice']?.create('/a');
@@ -32,25 +33,26 @@ export async function measureWrites(repetitions: number, writes: number): Promis
     `name: writes\nclients: [{ name: alice }]\nscript:\n  - until: all serving\n${lines.join('\n')}\n`,
     'writes',
   );
-  const byScript = await measureCpuTime(repetitions, () => Promise.resolve(void runToEnd(openRun(scenario))));
+  const byScript = await measureCpuTime(repetitions, signal, () => Promise.resolve(void runToEnd(openRun(scenario))));
   return makeBenchmarkResult('program-writes', rateOf(byProgram), `same writes from a script: ${Math.round(rateOf(byScript).value)}`);
 }
 
-export async function measureSeeds(repetitions: number, seeds: number): Promise<BenchmarkResult> {
-  const { value, runs } = await measureCpuTime(repetitions, () =>
+export async function measureSeeds(repetitions: number, seeds: number, signal: AbortSignal): Promise<BenchmarkResult> {
+  const { value, runs } = await measureCpuTime(repetitions, signal, () =>
     forSeeds(seeds, { clients: CLIENT_NAMES }, (sim) => lockTest(sim).catch(() => undefined)),
   );
   return makeBenchmarkResult('program-seeds', { value: (seeds / value) * 1000, runs: runs.map((ms) => (seeds / ms) * 1000) });
 }
 
 /** Returns the CPU time of `work` in milliseconds. The first half of the runs only warms up the JIT compiler. */
-async function measureCpuTime(repetitions: number, work: () => Promise<void>): Promise<Measurement> {
+async function measureCpuTime(repetitions: number, signal: AbortSignal, work: () => Promise<void>): Promise<Measurement> {
   const runs: number[] = [];
-  for (let i = 0; i < 2 * repetitions; i++) {
+  for (let i = 0; i < 2 * repetitions && !signal.aborted; i++) {
     const before = process.cpuUsage();
     await work();
     const { user, system } = process.cpuUsage(before);
     if (i >= repetitions) runs.push((user + system) / 1000);
+    await setImmediate();
   }
   return { value: quantile(runs, 0.5), runs };
 }

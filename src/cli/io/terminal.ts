@@ -29,6 +29,8 @@ export interface Terminal {
   readonly stdin: () => AsyncIterable<Uint8Array>;
   /** Yields to the event loop. Resolves with true after Ctrl-C or SIGTERM. */
   readonly breathe: () => Promise<boolean>;
+  /** Aborts at the first Ctrl-C or SIGTERM, for work that yields to the event loop by itself. */
+  readonly signal: AbortSignal;
   /** Runs or awaits work that can't check for Ctrl-C, so Ctrl-C ends the process at once. Use it only while nothing needs cleaning up. */
   readonly atOnce: <T>(work: () => T | Promise<T>) => Promise<T>;
   /** Resolves at the first Ctrl-C or SIGTERM. */
@@ -48,9 +50,11 @@ export function processTerminal(): Terminal {
   const outIsTerminal = Boolean(stdout.isTTY);
   const errIsTerminal = Boolean(stderr.isTTY);
   let interrupts = 0;
+  const stopping = new AbortController();
   const onInterrupt = (): void => {
     interrupts += 1;
     if (interrupts > 1) process.exit(130);
+    stopping.abort();
   };
   const listen = (how: 'on' | 'off'): void => {
     for (const signal of STOP_SIGNALS) process[how](signal, onInterrupt);
@@ -86,6 +90,7 @@ export function processTerminal(): Terminal {
       await setImmediate();
       return interrupts > 0;
     },
+    signal: stopping.signal,
     atOnce,
     untilInterrupted: () =>
       new Promise((resolve) => {

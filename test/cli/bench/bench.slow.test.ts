@@ -3,7 +3,9 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { benchJson } from '../../../src/cli/bench/bench-json.ts';
 import { BENCHMARKS } from '../../../src/cli/bench/benchmarks.ts';
-import { zablab } from '../../support/command-line.ts';
+import { measureFailoverCost, measureOutages, measurePaperDeviation } from '../../../src/cli/bench/experiments.ts';
+import { measureLock, measureSeeds, measureWrites } from '../../../src/cli/bench/library.ts';
+import { memoryTerminal, runInTerminal, zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 
 test('bench --json prints the figures of one part in the documented shape', { tags: ['full'] }, async () => {
@@ -34,7 +36,7 @@ test('bench applications prints its own figures', { tags: ['full'] }, async () =
 });
 
 test('Ctrl-C stops bench and prints the results so far', async () => {
-  const { code, out } = await zablab(['bench', '--quick'], { interruptAfter: 1 });
+  const { code, out } = await zablab(['bench', '--quick'], { interruptAfter: 2 });
   expect(code).toBe(130);
   expect(out).toContain('5 servers under write load');
   expect(out).toContain('The benchmark was interrupted');
@@ -58,4 +60,18 @@ test('--results collects the parts of one measurement, and refuses to mix in ano
     expect({ code, err }).toEqual({ code: 2, err: expect.stringContaining('these results are from') });
     expect(readFileSync(file, 'utf8')).toBe(text);
   }
+});
+
+test('a measurement that awaits stops at the signal, and its figure is left out', async () => {
+  const signal = AbortSignal.abort();
+  const library = [await measureLock(1, signal), await measureWrites(1, 1, signal), await measureSeeds(1, 1, signal)];
+  expect(library.flatMap(({ runs }) => runs)).toEqual([]);
+
+  const [, bytesPerRun] = await measureFailoverCost(1, signal);
+  const experiments = [bytesPerRun!, ...(await measureOutages(1, signal)), await measurePaperDeviation(true, signal)];
+  expect(experiments.filter(({ value }) => Number.isFinite(value))).toEqual([]);
+
+  const printed = { out: '', err: '' };
+  const code = await runInTerminal(['bench', 'library', '--quick', '--json'], { ...memoryTerminal(printed), signal });
+  expect([code, JSON.parse(printed.out)]).toMatchObject([130, { complete: false, figures: [] }]);
 });
