@@ -1,6 +1,6 @@
 /** Clicks: actions that a person performed by hand during a run. A scenario file stores them as lines under `clicks`, beside the script. */
 import { formatDuration } from '../base/duration.ts';
-import { contentStart, FLOW_TOKEN } from './header.ts';
+import { contentStart, FLOW_TOKEN, indentOfKeys } from './header.ts';
 import { alignWhitespace } from './whitespace.ts';
 
 export interface ManualAction {
@@ -58,12 +58,6 @@ function withoutFlowClicks(entries: string): string {
   return entries;
 }
 
-function indentOfKeys(text: string): string {
-  const start = contentStart(text);
-  const indent = text.slice(text.lastIndexOf('\n', start) + 1, start);
-  return /^ +$/.test(indent) ? indent : '';
-}
-
 /** Finds the `clicks` section, which ends before the next top-level key. Without one, it finds where the document ends. */
 function locateClicks(text: string): { readonly from: number; readonly to: number } {
   const indent = indentOfKeys(text);
@@ -108,5 +102,6 @@ function formatScalar(text: string): string {
 /** Edits everything but the `clicks` section, which then comes last. */
 export function editAroundClicks(text: string, edit: (rest: string) => string): string {
   const { from, to } = locateClicks(alignWhitespace(text));
-  return edit(text.slice(0, from) + text.slice(to)) + text.slice(from, to);
+  const rest = edit(text.slice(0, from) + text.slice(to));
+  return from === to || /(?:^|[\r\n])$/.test(rest) ? rest + text.slice(from, to) : `${rest}\n${text.slice(from, to)}`;
 }

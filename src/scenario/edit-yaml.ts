@@ -42,9 +42,11 @@ export function withEditedList(text: string, path: YamlPath, before: string, aft
   return isSameValue(valueAt(readPlainOrNull(spliced), path), wanted) ? spliced : withValue(source, path, wanted);
 }
 
-/** Sets or removes a value. Returns null if an alias shares the value with another key. */
+/** Sets or removes a value. Returns null if the text is invalid, or if an alias shares the value with another key. */
 export function withValue(text: string, path: YamlPath, value: unknown): string | null {
-  if (isSameValue(valueAt(readPlainOrNull(text), path), value)) return text;
+  const plain = readPlainOrNull(text);
+  if (isSameValue(valueAt(plain, path), value)) return text;
+  if (plain === null) return null;
 
   const source = normalizeWhitespace(text);
   const reformatted = reformatWithValue(source, path, value);

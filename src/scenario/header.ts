@@ -1,8 +1,12 @@
 /** Reads a scenario's top-level keys without the YAML parser, which the pages that list scenarios don't load. */
+import { alignWhitespace } from './whitespace.ts';
 
 /** Returns the name or description on a single line; '' if the text has none. */
 export function readHeaderField(text: string, key: 'name' | 'about'): string {
-  const [, first = '', more = ''] = new RegExp(`^${key}[ \\t]*:[ \\t]*(.*)((?:\\n[ \\t]+\\S.*)*)`, 'm').exec(text) ?? [];
+  const source = alignWhitespace(text);
+  const indent = indentOfKeys(source);
+  const entry = new RegExp(`^${indent}${key}[ \\t]*:[ \\t]*(.*)((?:\\r?\\n${indent}[ \\t]+\\S.*)*)`, 'm');
+  const [, first = '', more = ''] = entry.exec(source) ?? [];
   const lines = [first.replace(/^[>|][+-]?$/, ''), ...more.split('\n')].map((line) => line.trim());
   return lines
     .filter((line) => line !== '')
@@ -17,7 +21,7 @@ export function defaultScenarioName(file: string): string {
 
 /** With a seed or clicks, an experiment's text was saved from one of its runs. */
 export function scenarioKind(text: string): 'experiment' | 'lesson' | 'run' {
-  const keys = topLevelKeys(text.replace(/^\ufeff/, ''));
+  const keys = topLevelKeys(text);
   const has = (...wanted: readonly string[]): boolean => wanted.some((key) => keys.includes(key));
   if (has('vary', 'seeds') && !has('seed', 'clicks')) return 'experiment';
   return has('beats') ? 'lesson' : 'run';
@@ -28,18 +32,21 @@ export function contentStart(text: string): number {
   return /^(?:\s|[#%].*|---)*/.exec(text)?.[0].length ?? 0;
 }
 
+/** The spaces before each top-level key. */
+export function indentOfKeys(text: string): string {
+  const start = contentStart(text);
+  const indent = text.slice(text.lastIndexOf('\n', start) + 1, start);
+  return /^ +$/.test(indent) ? indent : '';
+}
+
 /** Quoted text, a comment, a bracket, or plain text. */
 export const FLOW_TOKEN = /"(?:[^"\\]|\\.)*"|'[^']*'|#.*|[[\]{},:]|[^\s[\]{},:](?:[^\s[\]{},:]|[ \t]+(?=[^\s#[\]{},:]))*/g;
 
-export function topLevelKeys(text: string): string[] {
+export function topLevelKeys(written: string): string[] {
+  const text = alignWhitespace(written);
   const start = contentStart(text);
   if (text[start] !== '{') {
-    const indent =
-      text
-        .slice(0, start)
-        .split(/[\r\n]/)
-        .at(-1)?.length ?? 0;
-    return [...text.matchAll(new RegExp(`^ {${indent}}["']?(\\w+)["']?[ \\t]*:`, 'gm'))].map(([, key = '']) => key);
+    return [...text.matchAll(new RegExp(`^${indentOfKeys(text)}["']?(\\w+)["']?[ \\t]*:`, 'gm'))].map(([, key = '']) => key);
   }
   const tokens = text.slice(start).match(FLOW_TOKEN) ?? [];
   let depth = 0;

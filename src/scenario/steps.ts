@@ -1,5 +1,6 @@
 /** Lists the script lines and clicks of a scenario's text, each with the edit that turns it off or on. */
 import { isMap, isNode, isScalar, isSeq, type Pair, type YAMLMap } from 'yaml';
+import { indentOfKeys } from './header.ts';
 import { actorKey } from './modifiers.ts';
 import { alignWhitespace } from './whitespace.ts';
 import { parseDraft } from './yaml-text.ts';
@@ -48,14 +49,29 @@ export function insertLineEdit(draft: string, offset: number, line: string): Tex
   const ranges = isSeq(script) ? script.items.flatMap((item) => (isNode(item) && item.range ? [item.range] : [])) : [];
   const [start, end] =
     ranges.find(([from, to]) => offset >= text.lastIndexOf('\n', from) + 1 && offset <= lineEnd(to)) ?? ranges.at(-1) ?? [];
-  if (start === undefined || end === undefined) {
-    const empty = /^script:[ \t]*(?:\[\s*\])?/m.exec(text);
-    if (empty === null) return at(text.trimEnd().length, `\nscript:\n  - ${own}`);
-    return { from: empty.index, to: empty.index + empty[0].length, insert: `script:\n  - ${own}` };
-  }
+  if (start === undefined || end === undefined) return firstLineEdit(text, document.contents, own);
   if (isSeq(script) && script.flow === true) return at(end, `, { ${own} }`);
   const [indent = ''] = /^ */.exec(text.slice(text.lastIndexOf('\n', start) + 1)) ?? [];
   return at(lineEnd(end), `\n${indent}- ${own}`);
+}
+
+/** Returns the edit that gives a missing or empty script its first line. */
+function firstLineEdit(text: string, root: unknown, line: string): TextEdit {
+  if (isMap(root) && root.flow === true) {
+    const script = root.items.find((pair) => keyOf(pair) === 'script');
+    const entry = `script: [{ ${line} }]`;
+    const start = (root.range?.[0] ?? 0) + 1;
+    const [from, to] = script === undefined ? [start, start] : rangeOf(script);
+    return { from, to, insert: script === undefined ? ` ${entry},` : entry };
+  }
+
+  const indent = indentOfKeys(text);
+  const entry = `${indent}script:\n${indent}  - ${line}`;
+  const empty = new RegExp(String.raw`^${indent}script:[ \t]*(?:\[\s*\])?`, 'm').exec(text);
+  if (empty !== null) return { from: empty.index, to: empty.index + empty[0].length, insert: entry };
+
+  const end = text.trimEnd().length;
+  return { from: end, to: end, insert: `\n${entry}` };
 }
 
 function stepOf(text: string, map: YAMLMap): Omit<ScriptStep, 'section' | 'index'> | null {

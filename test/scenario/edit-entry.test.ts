@@ -111,3 +111,7 @@ test.for([
   expect(longer).toContain('# mine');
   expect(readListText(text!, ['a', 'script']).trim()).toBe('- wait: 1s # mine');
 });
+
+test("a value isn't set in a text that has its key twice", () => {
+  expect(withValue('a:\n  size: 3\n  size: 5\n', ['a', 'size'], '4')).toBeNull();
+});

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { editAroundClicks, replaceClicksSection } from '../../src/scenario/click.ts';
 import { hintAt, suggestionsAt } from '../../src/scenario/completion.ts';
 import { enableReconfig } from '../../src/scenario/enable-reconfig.ts';
+import { readHeaderField, scenarioKind } from '../../src/scenario/header.ts';
 import { readStepTexts } from '../../src/scenario/lesson-text.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { addSpareClients, resizeEnsemble } from '../../src/scenario/resize.ts';
@@ -25,7 +26,7 @@ script:
   - kill: s1
     off: true
 `;
-const LESSON = 'name: A lesson\nbeats:\n  - say: First\n  - say: Second\n';
+const LESSON = 'name: A lesson\nabout: On two\n  lines\nbeats:\n  - say: First\n  - say: Second\n';
 const CLICK = { at: 1_000_000, after: 5, line: '{"kill":"s1"}' };
 
 const LAYOUTS: Record<string, (text: string) => string> = {
@@ -34,6 +35,8 @@ const LAYOUTS: Record<string, (text: string) => string> = {
   CRLF: (text) => text.replaceAll('\n', '\r\n'),
   'single CRs': (text) => text.replaceAll('\n', '\r'),
   'no-break spaces': (text) => text.replaceAll(/^[ -]+/gm, (start) => start.replaceAll(' ', '\u00a0')),
+  'keys indented with no-break spaces': (text) => text.replaceAll(/^(?=.)/gm, '\u00a0\u00a0'),
+  'no final newline': (text) => text.trimEnd(),
 };
 
 const dataOf = (text: string): unknown => readYaml(text, 'edited').plain;
@@ -67,6 +70,20 @@ test.for(Object.entries(USES))('%s gives the same result whatever the whitespace
   for (const [name, layOut] of Object.entries(LAYOUTS)) expect(use(layOut(SCENARIO)), name).toEqual(wanted);
 });
 
-test.for(Object.entries(LAYOUTS))("a lesson's steps can be read with %s", ([, layOut]) => {
-  expect(readStepTexts(layOut(LESSON))).toEqual(['First', 'Second']);
+test.for(Object.entries(LAYOUTS))("a lesson's header and steps can be read with %s", ([, layOut]) => {
+  const text = layOut(LESSON);
+  expect([scenarioKind(text), readHeaderField(text, 'name'), readHeaderField(text, 'about')]).toEqual([
+    'lesson',
+    'A lesson',
+    'On two lines',
+  ]);
+  expect(readStepTexts(text)).toEqual(['First', 'Second']);
 });
+
+test.for(['name: x\n', 'name: x\nscript:\n', 'script: []\nname: x\n', '{ name: x }\n', '{ "name": "x", "script": [] }\n'])(
+  'the first script line can be added to %j',
+  (own) => {
+    for (const text of [own, ...Object.values(LAYOUTS).map((layOut) => layOut(own))])
+      expect(edit(text, insertLineEdit(text, 0, 'kill: s1')), text).toEqual({ name: 'x', script: [{ kill: 's1' }] });
+  },
+);
