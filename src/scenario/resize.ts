@@ -5,20 +5,34 @@ import { isDemonstration } from './demonstration.ts';
 import { parseDraft } from './yaml-text.ts';
 
 /** Keys that describe or predict the run with the old size. */
-const SIZE_DEPENDENT_KEYS = ['about', 'expect', 'ask', 'answer', 'watch', 'beats', 'schedule', 'mark', 'clicks', 'explore'];
+const SIZE_DEPENDENT_KEYS = ['about', 'ask', 'answer', 'watch', 'beats', 'schedule', 'mark', 'clicks', 'explore'];
 /** Long enough for a server to connect to the earlier ones before the next starts, so their attempts don't collide. */
 const STAGGER = '3ms';
 
+interface ResizeOptions {
+  /** Whether the servers should start one after the other. */
+  readonly isStaggered?: boolean;
+  /** A user's own expectations stay, or the script would pass without them. A built-in scenario's describe its one run. */
+  readonly isOwn?: boolean;
+}
+
 /**
  * Keeps the settings, clients, and script, unless they name a server that no longer exists. In that case, and for text that isn't a scenario, the
- * result is an idle ensemble with two clients. `isStaggered` says whether the servers should start one after the other.
+ * result is an idle ensemble with two clients.
  */
-export function resizeEnsemble(text: string, oldNames: readonly string[], voters: number, observers: number, isStaggered = false): string {
+export function resizeEnsemble(
+  text: string,
+  oldNames: readonly string[],
+  voters: number,
+  observers: number,
+  { isStaggered = false, isOwn = false }: ResizeOptions = {},
+): string {
   const document = parseDraft(text);
   if (document.errors.length === 0 && isMap(document.contents)) {
     // Starting in the middle of a run only makes sense if that skips its setup, or if it has no end to lead up to.
     if (!text.includes('workload:') && !isDemonstration(document.toJS())) document.delete('begin');
     for (const key of SIZE_DEPENDENT_KEYS) document.delete(key);
+    if (!isOwn) document.delete('expect');
     if (!isMap(document.get('ensemble'))) document.set('ensemble', document.createNode({}));
     document.setIn(['ensemble', 'servers'], String(voters));
     if (observers > 0) document.setIn(['ensemble', 'observers'], String(observers));

@@ -55,6 +55,15 @@ suite('browser', findChromium(), (chromium) => {
     expect(play!.height, 'a larger control keeps its size').toBeGreaterThan(30);
   });
 
+  test("a new size keeps the expectations of the user's own scenario", async () => {
+    const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
+    await dropText(page, 'name: Mine\nclients: [alice]\nscript:\n  - alice: create /a 1\nexpect:\n  - /a = 2 on leader\n');
+    await titled(page, 'Mine').waitFor();
+    await runCommand(page, '5 servers');
+    await server(page, 's5').waitFor();
+    await page.getByText(/^0 of 1 expectation/).waitFor();
+  });
+
   test('a new size says that it is starting until its run is open', async () => {
     const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
     await page.evaluate(() => {

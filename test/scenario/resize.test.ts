@@ -26,6 +26,13 @@ test('a larger ensemble keeps the settings and the script, but not the expectati
   expect(changed).toMatch(/tickTime: 1s.*# a comment.*carol: create/s);
 });
 
+test("a user's own scenario keeps its expectations, so one that's false still fails", () => {
+  const own = THREE.replace('s3 is LEADING', '/a = 2 on leader');
+  const changed = resizeEnsemble(own, ['s1', 's2', 's3'], 5, 0, { isOwn: true });
+  const { expectations } = runToEnd(openRun(parseScenario(changed, 'resized')));
+  expect(expectations.filter(({ ok }) => !ok).map(({ text }) => text)).toEqual(['/a = 2 on leader']);
+});
+
 test('a scenario that names a missing server, or adds one that now exists, gives way to a plain one', () => {
   expect(run(THREE, 1).names).toBe('s1 alice bob');
   expect(run(THREE.replace('- carol: create /a 1', '- add: s4'), 4).names).toBe('s1 s2 s3 s4 alice bob');

@@ -21,7 +21,7 @@ const frameRequest = { logs: null, list: null, timeline: null };
 const NAMES = ['s1', 's2', 's3'];
 const LIVE = scenarioText('basics/live-ensemble');
 const AT_ONCE = resizeEnsemble(LIVE, NAMES, 17, 0);
-const STAGGERED = resizeEnsemble(LIVE, NAMES, 17, 0, true);
+const STAGGERED = resizeEnsemble(LIVE, NAMES, 17, 0, { isStaggered: true });
 
 const openAll = (text: string, event: number | null = null): Session => openSession({ text, file: 'large.yaml', event });
 const send = async (request: Extract<WorkerRequest, { readonly type: 'open' | 'frame' | 'act' }>): Promise<RunSnapshot> =>
@@ -158,7 +158,7 @@ test('checkpoints are far apart in a large ensemble, and close together in a sma
 describe('staggered starts', () => {
   test.each([
     ['a start line', STAGGERED],
-    ['the beginning', resizeEnsemble('- not a scenario', NAMES, 17, 0, true)],
+    ['the beginning', resizeEnsemble('- not a scenario', NAMES, 17, 0, { isStaggered: true })],
   ])('%s starts the last server first, and none of it is told as a fault', (_, text) => {
     const { processes, live } = activeBranch(openAll(text, 12_000)).eventLog;
     const starts = Array.from({ length: 17 }, (__, node) => processes.servers.find((phase) => phase.node === node)?.at);
@@ -169,7 +169,7 @@ describe('staggered starts', () => {
   test('a smaller size removes the setting, and a larger one keeps its value', () => {
     const names = Array.from({ length: 17 }, (_, i) => `s${i + 1}`);
     expect(resizeEnsemble(STAGGERED, names, 5, 0)).toBe(resizeEnsemble(AT_ONCE, names, 5, 0));
-    expect(resizeEnsemble(STAGGERED.replace('3ms', '1s'), names, 21, 0, true)).toContain('stagger: 1s');
+    expect(resizeEnsemble(STAGGERED.replace('3ms', '1s'), names, 21, 0, { isStaggered: true })).toContain('stagger: 1s');
   });
 });
 

@@ -204,7 +204,8 @@ export async function setEnsembleSize(voters: number, observers: number): Promis
   const { resizeEnsemble } = await import('../../../src/scenario/resize.ts');
   const { scenario, run, stage } = getState();
   const names = stage.servers.map(({ name }) => name);
-  const text = resizeEnsemble(scenario.text, names, voters, observers, voters + observers > RING_SERVERS_MAX);
+  const isStaggered = voters + observers > RING_SERVERS_MAX;
+  const text = resizeEnsemble(scenario.text, names, voters, observers, { isStaggered, isOwn: scenario.id === null });
   const options = { id: null, text, overrides: scenario.overrides, seed: run?.seed ?? null, event: null, clicks: [], plays: true };
   await replaceOpenRun({ ...options, servers: voters + observers });
 }
