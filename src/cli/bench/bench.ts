@@ -341,6 +341,8 @@ function formatBenchReport(json: BenchJson, isFull: boolean): CommandResult {
   const partial = complete ? '' : 'The benchmark was interrupted, so these results are partial.\n';
   const rest = `\n${notes.join('\n')}\n`;
   if (findRates !== undefined) return { json, answer: partial + formatFindRateTable(findRates), rest };
+  if (!complete && hunts.length + figures.length === 0)
+    return { json, answer: 'The benchmark was interrupted before its first result.\n', rest };
   if (hunts.length > 0 || figures.length === 0)
     return { json, answer: partial + formatHuntSummary(hunts).trimStart(), rest: `\n${formatHuntTable(hunts)}${rest}` };
   const rows = figures.map(({ what, mode, value, unit, runs, target, peers }) => [

@@ -42,6 +42,11 @@ test('Ctrl-C stops bench and prints the results so far', async () => {
   expect(out).toContain('The benchmark was interrupted');
 });
 
+test('Ctrl-C before the first result prints no table', async () => {
+  const { out } = await zablab(['bench'], { interruptAfter: 0 });
+  expect(out).toMatch(/^The benchmark was interrupted before its first result\.\n+Zablab /);
+});
+
 test('the help and the first line of a whole benchmark say how long it takes', async () => {
   expect((await zablab(['bench', '--help'])).out).toMatch(/about\s+15\s+minutes/);
   expect((await zablab(['bench'], { interruptAfter: 0 })).err).toMatch(/^This takes about 15 minutes/);
