@@ -284,11 +284,11 @@ function formatHuntTotals(json: HuntJson, request: HuntRequest, terminal: Termin
     `Hunt: ${[`preset ${preset}`, ...mutations].join(' + ')}, strategy ${strategy}${json.script === undefined ? '' : ', from the script'}`,
     ...statisticsLines(json),
   ];
+  // Only the events after a script count, and there are none if the script itself violates an invariant.
+  const events = json.events === 0 ? '' : `, ${formatCount(json.events)} events`;
   const lines = [
     ...(found.length === 0 ? [] : ['', ...effectLines(json, terminal)]),
-    colors.dim(
-      `${runsText(json.runs)}${extraRunsText(json)}, ${formatCount(json.events)} events in ${tenthsText((json.wallMsTotal ?? json.wallMs) * 1000)}`,
-    ),
+    colors.dim(`${runsText(json.runs)}${extraRunsText(json)}${events} in ${tenthsText((json.wallMsTotal ?? json.wallMs) * 1000)}`),
     ...[...nextSeedLines(json, request), ...(isDetailed(request) ? details : []), ...formatCoverageGaps(json, isDetailed(request))].map(
       (text) => hangingIndent(escapeControlChars(text), columns),
     ),

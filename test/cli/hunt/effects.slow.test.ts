@@ -39,10 +39,9 @@ test("a rule that has an effect doesn't hide one that was never tested", async (
   expect(out).toMatch(/^Inconclusive: .* your change to sequenceWraps affected/);
   expect(readFileSync(junit, 'utf8')).toMatch(/<skipped .*sequenceWraps/);
 
-  expect(await hunt(.../zablab hunt (.* --from-script)/.exec(out)![1]!.split(' '), '--runs', '1', '--no-shrink')).toMatchObject({
-    code: 1,
-    err: '',
-  });
+  const advised = await hunt(.../zablab hunt (.* --from-script)/.exec(out)![1]!.split(' '), '--runs', '1', '--no-shrink');
+  expect(advised).toMatchObject({ code: 1, err: '' });
+  expect(advised.out).toMatch(/^1 run in \d/m);
 });
 
 test(
