@@ -13,6 +13,8 @@ export interface ScriptStep {
   readonly isOn: boolean;
   /** Offset of the step in the text. */
   readonly from: number;
+  /** Offsets of all its lines, with modifiers such as `for`. */
+  readonly span: readonly [from: number, to: number];
   /** Edit that turns the step off or on; null if the text does not allow it. */
   readonly toggle: TextEdit | null;
 }
@@ -86,6 +88,7 @@ function stepOf(text: string, map: YAMLMap): Omit<ScriptStep, 'section' | 'index
     text: text.slice(from, to).replace(/\s+/g, ' ').trim(),
     isOn,
     from,
+    span: [map.range?.[0] ?? from, text.slice(0, map.range?.[1] ?? to).trimEnd().length],
     toggle: isOn ? disableStepEdit(text, map, off) : enableStepEdit(text, map, off),
   };
 }

@@ -10,7 +10,7 @@ import { suite } from '../support/suites.ts';
 import { NOTHING } from '../web/moment.ts';
 import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
-import { atEvent, cursorOf, dropText, saveScreenshot, node, workbench, showConsole } from './workbench.ts';
+import { atEvent, cursorOf, dropText, saveScreenshot, node, titled, workbench, showConsole } from './workbench.ts';
 import { EDITOR_TEXT } from '../../web/text/editor.ts';
 
 const hashOf = (page: Page): Promise<string | null> => page.locator('.page').getAttribute('data-hash');
@@ -215,6 +215,17 @@ suite('browser', findChromium(), (chromium) => {
     await editor(page).locator('.cm-line', { hasText: 'kill: leader' }).click();
     await page.keyboard.press('Alt+Enter');
     await page.getByRole('checkbox', { name: 'kill: leader', checked: false }).waitFor();
+  });
+
+  test("Alt+Enter works on any of a line's rows", { tags: ['full'] }, async () => {
+    const page = await openAt(780, 'failures/leader-crash');
+    await dropText(page, 'name: Two rows\nscript:\n  - kill: s1\n    for: 2s\n  - wait: 3s\n');
+    await titled(page, 'Two rows').waitFor();
+    await openScript(page);
+    await editor(page).locator('.cm-line', { hasText: 'for: 2s' }).click();
+    await page.keyboard.press('Alt+Enter');
+    await page.getByRole('checkbox', { name: 'kill: s1', checked: false }).waitFor();
+    await page.getByRole('checkbox', { name: 'wait: 3s', checked: true }).waitFor();
   });
 
   test('a click can be undone like any other edit', { tags: ['full'] }, async () => {

@@ -302,7 +302,7 @@ async function toggle({ section, index }: ScriptStep): Promise<void> {
 
 async function toggleAtCursor(): Promise<void> {
   const { from, to } = state.doc.lineAt(state.selection.main.head);
-  await applyToggle((await checkNow())?.steps.find((step) => step.from >= from && step.from <= to));
+  await applyToggle((await checkNow())?.steps.find(({ span }) => span[0] <= to && span[1] >= from));
 }
 
 async function applyToggle(step: ScriptStep | undefined): Promise<void> {
