@@ -42,13 +42,14 @@ export function setAside(yaml: ParsedYaml, error: InputError): SetAsideEntry {
   const entry = valueAt(yaml.plain, path);
   const placeholder = path.length > 1 ? PLACEHOLDERS.get(path[0]) : undefined;
   const isLine = isRecord(placeholder);
-  const canContinue = placeholder !== undefined || isDispensable(yaml, path, error);
+  const key = findMeantKey(yaml, path, error);
+  const canContinue = placeholder !== undefined || isDispensable(yaml, path, key);
 
   return {
     rest: canContinue ? { ...yaml, plain: replaceAt(yaml.plain, path, placeholder) } : null,
     uses: listWords(entry),
     mayDefine: isLine ? listPossibleNames(entry, yaml) : [],
-    mayCreateZnodes: isLine && ['check', 'until'].every((verb) => valueAt(entry, [verb]) === undefined),
+    mayCreateZnodes: isLine ? ['check', 'until'].every((verb) => valueAt(entry, [verb]) === undefined) : key === 'registers',
   };
 }
 
@@ -70,13 +71,16 @@ export function comparePlaces(a: SourceLocation, b: SourceLocation): number {
   return a.line - b.line || a.column - b.column;
 }
 
-/** Whether no other entry depends on this setting. A wrong key counts as the key in its correction, and without one, it could be any. */
-function isDispensable(yaml: ParsedYaml, path: YamlPath, { place, example }: InputError): boolean {
+/** A wrong key counts as the key in its correction, and without one, it could be any. */
+function findMeantKey(yaml: ParsedYaml, path: YamlPath, { place, example }: InputError): string | undefined {
   const written = path.at(-1);
-  if (typeof written !== 'string') return false;
+  if (typeof written !== 'string') return undefined;
+  return comparePlaces(yaml.keyPlaceOf(path), place) === 0 ? example?.text.split(':')[0] : written;
+}
 
-  const isWrongKey = comparePlaces(yaml.keyPlaceOf(path), place) === 0;
-  const key = isWrongKey ? example?.text.split(':')[0] : written;
+/** Whether no other entry depends on this setting. */
+function isDispensable(yaml: ParsedYaml, path: YamlPath, key: string | undefined): boolean {
+  if (typeof path.at(-1) !== 'string') return false;
   if (key === undefined) return path[0] === 'network';
   if (key === 'mutations') return valueAt(yaml.plain, ['beats']) === undefined;
   return ![...NAMING_SECTIONS, 'observers', ...(NAMING_KEYS.get(path[0]) ?? ['servers'])].includes(key);

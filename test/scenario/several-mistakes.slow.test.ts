@@ -71,6 +71,10 @@ test('one misspelled key in a built-in scenario is one error', () => {
   expect(lists.filter((messages) => messages.length > 1)).toEqual([]);
 });
 
+test.for(['registerss: /online/$client', 'registers: [/online/$client]'])("a wrong `%s` doesn't make its znode unknown", (entry) => {
+  expect(errorsOf(`clients:\n  - name: bob\n    ${entry}\nscript:\n  - until: /online/bob exists on all\n`)).toHaveLength(1);
+});
+
 test("the commands and the library list them, and JSON's message stays the first", async () => {
   const scenario = 'script: [kil: s1, kill: s9, until: s1 is ded]';
   const all = /:1:10: [^]*:1:25: [^]*:1:36: /;
