@@ -4,7 +4,7 @@ import { alignWhitespace } from './whitespace.ts';
 /** Returns the name or description on a single line; '' if the text has none. */
 export function readHeaderField(text: string, key: 'name' | 'about'): string {
   const source = alignWhitespace(text);
-  const indent = indentOfKeys(source);
+  const indent = ` {${indentOfKeys(source).length}}`;
   const entry = new RegExp(`^${indent}${key}[ \\t]*:[ \\t]*(.*)((?:\\r?\\n${indent}[ \\t]+\\S.*)*)`, 'm');
   const [, first = '', more = ''] = entry.exec(source) ?? [];
   const lines = [first.replace(/^[>|][+-]?$/, ''), ...more.split('\n')].map((line) => line.trim());
@@ -46,7 +46,8 @@ export function topLevelKeys(written: string): string[] {
   const text = alignWhitespace(written);
   const start = contentStart(text);
   if (text[start] !== '{') {
-    return [...text.matchAll(new RegExp(`^${indentOfKeys(text)}["']?(\\w+)["']?[ \\t]*:`, 'gm'))].map(([, key = '']) => key);
+    const keyLine = new RegExp(`^ {${indentOfKeys(text).length}}["']?(\\w+)["']?[ \\t]*:`, 'gm');
+    return [...text.matchAll(keyLine)].map(([, key = '']) => key);
   }
   const tokens = text.slice(start).match(FLOW_TOKEN) ?? [];
   let depth = 0;

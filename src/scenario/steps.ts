@@ -69,7 +69,7 @@ function firstLineEdit(text: string, root: unknown, line: string): TextEdit {
 
   const indent = indentOfKeys(text);
   const entry = `${indent}script:\n${indent}  - ${line}`;
-  const empty = new RegExp(String.raw`^${indent}script:[ \t]*(?:\[\s*\])?`, 'm').exec(text);
+  const empty = new RegExp(String.raw`^ {${indent.length}}script:[ \t]*(?:\[\s*\])?`, 'm').exec(text);
   if (empty !== null) return { from: empty.index, to: empty.index + empty[0].length, insert: entry };
 
   const end = text.trimEnd().length;

@@ -87,3 +87,9 @@ test.for(['name: x\n', 'name: x\nscript:\n', 'script: []\nname: x\n', '{ name: x
       expect(edit(text, insertLineEdit(text, 0, 'kill: s1')), text).toEqual({ name: 'x', script: [{ kill: 's1' }] });
   },
 );
+
+test("a huge indent doesn't make a pattern too large", () => {
+  const text = `${' '.repeat(100_000)}name: x`;
+  expect([readHeaderField(text, 'name'), scenarioKind(text)]).toEqual(['x', 'run']);
+  expect(insertLineEdit(text, 0, 'kill: s1').from).toBe(text.length);
+});
