@@ -17,8 +17,8 @@ interface ResizeOptions {
 }
 
 /**
- * Keeps the settings, clients, and script, unless they name a server that no longer exists. In that case, and for text that isn't a scenario, the
- * result is an idle ensemble with two clients.
+ * Keeps the settings, clients, and script, unless they name a server that no longer exists. In that case, and for text that isn't a scenario, a
+ * simple example replaces it.
  */
 export function resizeEnsemble(
   text: string,
@@ -26,7 +26,7 @@ export function resizeEnsemble(
   voters: number,
   observers: number,
   { isStaggered = false, isOwn = false }: ResizeOptions = {},
-): string {
+): { readonly text: string; readonly isReplaced: boolean } {
   const document = parseDraft(text);
   if (document.errors.length === 0 && isMap(document.contents)) {
     // Starting in the middle of a run only makes sense if that skips its setup, or if it has no end to lead up to.
@@ -52,12 +52,14 @@ export function resizeEnsemble(
     const isTaken = (name: string): boolean => words.has(name) && !oldNames.includes(name);
     // A new server would be in no site.
     const lacksSite = document.has('sites') && names.some((name) => !oldNames.includes(name));
-    if (!lacksSite && !oldNames.some(isGone) && !names.some(isTaken)) return document.toString({ lineWidth: 0 });
+    if (!lacksSite && !oldNames.some(isGone) && !names.some(isTaken))
+      return { text: document.toString({ lineWidth: 0 }), isReplaced: false };
   }
   const ensemble = { servers: voters, ...(observers > 0 && { observers }) };
   const script = [{ until: 'all serving' }, { alice: 'create /greeting hello' }];
   const name = voters === 1 ? 'One server' : `${voters} servers`;
-  return stringify({ name, ensemble, ...(isStaggered && { stagger: STAGGER }), clients: ['alice', 'bob'], script });
+  const example = { name, ensemble, ...(isStaggered && { stagger: STAGGER }), clients: ['alice', 'bob'], script };
+  return { text: stringify(example), isReplaced: true };
 }
 
 /** Finds the clients that can choose among several servers. They learn of the new ones, and forget those that are gone. */

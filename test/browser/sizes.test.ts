@@ -55,13 +55,21 @@ suite('browser', findChromium(), (chromium) => {
     expect(play!.height, 'a larger control keeps its size').toBeGreaterThan(30);
   });
 
-  test("a new size keeps the expectations of the user's own scenario", async () => {
+  test("a new size keeps the expectations of the user's own scenario, or says that it doesn't fit", async () => {
     const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
-    await dropText(page, 'name: Mine\nclients: [alice]\nscript:\n  - alice: create /a 1\nexpect:\n  - /a = 2 on leader\n');
+    await dropText(page, 'name: Mine\nclients: [alice]\nscript:\n  - alice: create /a 1\nexpect:\n  - /a = 2 on s2\n');
     await titled(page, 'Mine').waitFor();
     await runCommand(page, '5 servers');
     await server(page, 's5').waitFor();
     await page.getByText(/^0 of 1 expectation/).waitFor();
+    const notice = page.getByText('Your scenario doesn’t fit this size');
+    expect(await notice.count()).toBe(0);
+
+    await runCommand(page, '1 server');
+    await notice.waitFor();
+    await page.keyboard.press('Control+z');
+    await titled(page, 'Mine').waitFor();
+    expect(await notice.count()).toBe(0);
   });
 
   test('a new size says that it is starting until its run is open', async () => {

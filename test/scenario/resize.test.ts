@@ -14,7 +14,7 @@ expect:
 `;
 
 function run(text: string, voters: number, observers = 0) {
-  const changed = resizeEnsemble(text, ['s1', 's2', 's3'], voters, observers);
+  const changed = resizeEnsemble(text, ['s1', 's2', 's3'], voters, observers).text;
   const opened = openRun(parseScenario(changed, 'resized'));
   expect(runToEnd(opened).expectations.filter(({ ok }) => !ok)).toEqual([]);
   return { changed, names: opened.ensemble.world.nodes.map(({ name }) => name).join(' ') };
@@ -28,7 +28,7 @@ test('a larger ensemble keeps the settings and the script, but not the expectati
 
 test("a user's own scenario keeps its expectations, so one that's false still fails", () => {
   const own = THREE.replace('s3 is LEADING', '/a = 2 on leader');
-  const changed = resizeEnsemble(own, ['s1', 's2', 's3'], 5, 0, { isOwn: true });
+  const changed = resizeEnsemble(own, ['s1', 's2', 's3'], 5, 0, { isOwn: true }).text;
   const { expectations } = runToEnd(openRun(parseScenario(changed, 'resized')));
   expect(expectations.filter(({ ok }) => !ok).map(({ text }) => text)).toEqual(['/a = 2 on leader']);
 });

@@ -51,7 +51,7 @@ function sweepEdits(own: string): unknown[] {
 }
 
 const USES: Record<string, (text: string) => unknown> = {
-  resizing: (text) => dataOf(resizeEnsemble(text, ['s1', 's2', 's3'], 5, 0)),
+  resizing: (text) => dataOf(resizeEnsemble(text, ['s1', 's2', 's3'], 5, 0).text),
   'adding clients': (text) => dataOf(addSpareClients(text, ['carol'])),
   'enabling reconfig': (text) => dataOf(enableReconfig(text)!),
   'replacing the clicks': (text) => dataOf(replaceClicksSection(text, [CLICK])),

@@ -116,7 +116,7 @@ test('so does each fault of a message, a site, the membership, and a lone server
     await check(
       'one server',
       [line],
-      openAtFault(undefined, (text) => resizeEnsemble(text, ['s1', 's2', 's3'], 1, 0)),
+      openAtFault(undefined, (text) => resizeEnsemble(text, ['s1', 's2', 's3'], 1, 0).text),
     );
   await expect(`${cards.join('\n')}\n`).toMatchFileSnapshot('other-fault-cards.txt');
 });

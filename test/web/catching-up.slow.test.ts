@@ -18,7 +18,7 @@ const syncCaptions = (session: Session): string[] =>
   stepsOf(session).flatMap(({ facts }) => ('sync' in facts ? stepText(facts, false) : []));
 
 function openLive(servers: number, seed: number): Session {
-  const text = resizeEnsemble(scenarioText('basics/live-ensemble'), ['s1', 's2', 's3'], servers, 0);
+  const text = resizeEnsemble(scenarioText('basics/live-ensemble'), ['s1', 's2', 's3'], servers, 0).text;
   return openSession({ text, file: 'live.yaml', seed: String(seed) });
 }
 

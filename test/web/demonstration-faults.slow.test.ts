@@ -35,7 +35,7 @@ const stateOf = (session: Session): State => ({ ...INITIAL_STATE, ...frameAt(ses
 
 function open(id: string, servers = 3): Session {
   const text = scenarioText(id);
-  return openSession({ text: servers === 3 ? text : resizeEnsemble(text, ['s1', 's2', 's3'], servers, 0), file: `${id}.yaml` });
+  return openSession({ text: servers === 3 ? text : resizeEnsemble(text, ['s1', 's2', 's3'], servers, 0).text, file: `${id}.yaml` });
 }
 
 function next(session: Session): string {

@@ -36,7 +36,7 @@ function addClient(session: Session, second: number): Session {
 }
 
 test.for([3, 1, 5, 9])('with %i servers, it opens on two members, and the setup takes one row', (servers) => {
-  const session = open(servers === 3 ? GROUP : resizeEnsemble(GROUP, ['s1', 's2', 's3'], servers, 0));
+  const session = open(servers === 3 ? GROUP : resizeEnsemble(GROUP, ['s1', 's2', 's3'], servers, 0).text);
   expect(membersOf(session)).toEqual(ownedBy('alice', 'bob'));
   expect(storyOf(session)).toEqual([`${registers('alice')} Likewise for bob.`]);
 

@@ -20,8 +20,8 @@ import { scenarioText } from './moment.ts';
 const frameRequest = { logs: null, list: null, timeline: null };
 const NAMES = ['s1', 's2', 's3'];
 const LIVE = scenarioText('basics/live-ensemble');
-const AT_ONCE = resizeEnsemble(LIVE, NAMES, 17, 0);
-const STAGGERED = resizeEnsemble(LIVE, NAMES, 17, 0, { isStaggered: true });
+const AT_ONCE = resizeEnsemble(LIVE, NAMES, 17, 0).text;
+const STAGGERED = resizeEnsemble(LIVE, NAMES, 17, 0, { isStaggered: true }).text;
 
 const openAll = (text: string, event: number | null = null): Session => openSession({ text, file: 'large.yaml', event });
 const send = async (request: Extract<WorkerRequest, { readonly type: 'open' | 'frame' | 'act' }>): Promise<RunSnapshot> =>
@@ -98,7 +98,7 @@ test('Next takes short slices to a distant step, and still ends after 15 quiet s
     expect(Math.max(...slices)).toBeLessThanOrEqual(5000);
     return slices;
   };
-  const starting = readSession({ text: resizeEnsemble(LIVE, NAMES, 25, 0), file: 'large.yaml' });
+  const starting = readSession({ text: resizeEnsemble(LIVE, NAMES, 25, 0).text, file: 'large.yaml' });
   const { steps } = activeBranch(starting).eventLog.live;
   for (let i = 0; i < 10 && press(starting).length === 1; i++) expect(i).toBeLessThan(9);
   expect(cursorEvent(starting)).toBe(steps.at(-1)?.event);
@@ -151,14 +151,14 @@ describe('a grouped picture', () => {
 
 test('checkpoints are far apart in a large ensemble, and close together in a small one', () => {
   const spacing = (servers: number): number =>
-    checkpointsOf(activeBranch(openAll(resizeEnsemble(LIVE, NAMES, servers, 0), 0)).simulation).spacing;
+    checkpointsOf(activeBranch(openAll(resizeEnsemble(LIVE, NAMES, servers, 0).text, 0)).simulation).spacing;
   expect([3, 9, 25].map(spacing)).toEqual([200, 200, 3750]);
 });
 
 describe('staggered starts', () => {
   test.each([
     ['a start line', STAGGERED],
-    ['the beginning', resizeEnsemble('- not a scenario', NAMES, 17, 0, { isStaggered: true })],
+    ['the beginning', resizeEnsemble('- not a scenario', NAMES, 17, 0, { isStaggered: true }).text],
   ])('%s starts the last server first, and none of it is told as a fault', (_, text) => {
     const { processes, live } = activeBranch(openAll(text, 12_000)).eventLog;
     const starts = Array.from({ length: 17 }, (__, node) => processes.servers.find((phase) => phase.node === node)?.at);
@@ -168,8 +168,8 @@ describe('staggered starts', () => {
 
   test('a smaller size removes the setting, and a larger one keeps its value', () => {
     const names = Array.from({ length: 17 }, (_, i) => `s${i + 1}`);
-    expect(resizeEnsemble(STAGGERED, names, 5, 0)).toBe(resizeEnsemble(AT_ONCE, names, 5, 0));
-    expect(resizeEnsemble(STAGGERED.replace('3ms', '1s'), names, 21, 0, { isStaggered: true })).toContain('stagger: 1s');
+    expect(resizeEnsemble(STAGGERED, names, 5, 0).text).toBe(resizeEnsemble(AT_ONCE, names, 5, 0).text);
+    expect(resizeEnsemble(STAGGERED.replace('3ms', '1s'), names, 21, 0, { isStaggered: true }).text).toContain('stagger: 1s');
   });
 });
 

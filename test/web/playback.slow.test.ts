@@ -382,7 +382,7 @@ test('traffic and added clients are actions, so the clicks reproduce the run', (
 });
 
 test.for([1, 2, 5])('the live ensemble keeps its traffic with %i servers', (servers) => {
-  const session = open(resizeEnsemble(LIVE, ['s1', 's2', 's3'], servers, 0));
+  const session = open(resizeEnsemble(LIVE, ['s1', 's2', 's3'], servers, 0).text);
   wait(session, 2);
   expect(stateOf(session).live).toMatchObject({ flow: 'flowing', condition: { kind: 'working', servers, absent: [] } });
 });

@@ -104,7 +104,7 @@ test('four pictures tell each kind of repair, and the columns of Logs stay still
 });
 
 test.for([...REPAIR_DEMONSTRATIONS.keys()])('%s makes the same choice among five servers', (id) => {
-  const session = open(id, resizeEnsemble(scenarioText(id), ['s1', 's2', 's3'], 5, 0));
+  const session = open(id, resizeEnsemble(scenarioText(id), ['s1', 's2', 's3'], 5, 0).text);
   moveTo(session, { end: true });
   expect(id.toUpperCase()).toContain(activeBranch(session).eventLog.live.syncs.at(-1)!.mode);
   expect(verdictOf(session).failedLines).toBeNull();

@@ -23,6 +23,11 @@ export const ONE_RUN_NOTICE = {
   text: 'The workbench uses one seed, and the first value of each variable.',
 } as const;
 
+export const SCENARIO_REPLACED_NOTICE = {
+  title: 'Your scenario doesn’t fit this size',
+  text: `The servers that it names don’t match the new ensemble, so this is a simple example instead. ${MOD}+Z brings yours back.`,
+} as const;
+
 /** Title and text of a notice. */
 interface NoticeText {
   readonly title: string;

@@ -14,7 +14,7 @@ import { replaceOpenRun } from '../../run/open-run.ts';
 import type { State, MenuTarget } from '../../store/state.ts';
 import { isInChallenge } from '../../store/current-step.ts';
 import { getState, update } from '../../store/store.ts';
-import { MEMBERSHIP_UNCHANGED_TITLE, NO_CLIENT_ERROR, RECONFIG_NEEDS_CLIENT } from '../../text/notices.ts';
+import { MEMBERSHIP_UNCHANGED_TITLE, NO_CLIENT_ERROR, RECONFIG_NEEDS_CLIENT, SCENARIO_REPLACED_NOTICE } from '../../text/notices.ts';
 import { buildReconfigRequest, findSender, type ReconfigRequest } from './members.ts';
 import { addClientLines, isOnStage, isSending, planTraffic, trafficLines, type TrafficSetting } from './traffic.ts';
 
@@ -205,7 +205,11 @@ export async function setEnsembleSize(voters: number, observers: number): Promis
   const { scenario, run, stage } = getState();
   const names = stage.servers.map(({ name }) => name);
   const isStaggered = voters + observers > RING_SERVERS_MAX;
-  const text = resizeEnsemble(scenario.text, names, voters, observers, { isStaggered, isOwn: scenario.id === null });
+  const isOwn = scenario.id === null;
+  const { text, isReplaced } = resizeEnsemble(scenario.text, names, voters, observers, { isStaggered, isOwn });
+
   const options = { id: null, text, overrides: scenario.overrides, seed: run?.seed ?? null, event: null, clicks: [], plays: true };
-  await replaceOpenRun({ ...options, servers: voters + observers });
+  const outcome = await replaceOpenRun({ ...options, servers: voters + observers });
+  if (outcome === 'open' && isOwn && isReplaced)
+    notify({ id: 'resize', of: 'run', kind: 'warning', ...SCENARIO_REPLACED_NOTICE, offers: [] });
 }
