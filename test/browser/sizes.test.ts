@@ -67,7 +67,7 @@ suite('browser', findChromium(), (chromium) => {
 
     await runCommand(page, '1 server');
     await notice.waitFor();
-    await page.keyboard.press('Control+z');
+    await page.goBack();
     await titled(page, 'Mine').waitFor();
     expect(await notice.count()).toBe(0);
   });

@@ -25,7 +25,7 @@ export const ONE_RUN_NOTICE = {
 
 export const SCENARIO_REPLACED_NOTICE = {
   title: 'Your scenario doesn’t fit this size',
-  text: `The servers that it names don’t match the new ensemble, so this is a simple example instead. ${MOD}+Z brings yours back.`,
+  text: `The servers that it names don’t match the new ensemble, so this is a simple example instead. To return to yours, press ${MOD}+Z or the browser’s Back button.`,
 } as const;
 
 /** Title and text of a notice. */
