@@ -59,8 +59,8 @@ export function insertLineEdit(draft: string, offset: number, line: string): Tex
 
 /** Returns the edit that gives a missing or empty script its first line. */
 function firstLineEdit(text: string, root: unknown, line: string): TextEdit {
+  const script = isMap(root) ? root.items.find((pair) => keyOf(pair) === 'script') : undefined;
   if (isMap(root) && root.flow === true) {
-    const script = root.items.find((pair) => keyOf(pair) === 'script');
     const entry = `script: [{ ${line} }]`;
     const start = (root.range?.[0] ?? 0) + 1;
     const [from, to] = script === undefined ? [start, start] : rangeOf(script);
@@ -68,12 +68,16 @@ function firstLineEdit(text: string, root: unknown, line: string): TextEdit {
   }
 
   const indent = indentOfKeys(text);
-  const entry = `${indent}script:\n${indent}  - ${line}`;
-  const empty = new RegExp(String.raw`^ {${indent.length}}script:[ \t]*(?:\[\s*\])?`, 'm').exec(text);
-  if (empty !== null) return { from: empty.index, to: empty.index + empty[0].length, insert: entry };
+  const entry = `script:\n${indent}  - ${line}`;
+  if (script === undefined) {
+    const end = text.trimEnd().length;
+    return { from: end, to: end, insert: `\n${indent}${entry}` };
+  }
 
-  const end = text.trimEnd().length;
-  return { from: end, to: end, insert: `\n${entry}` };
+  // Only the key and an empty list are replaced, so that no text of the user's is lost, and a comment keeps the space before it.
+  const [from, to] = rangeOf(script);
+  const [empty = ''] = /^[^:]*:?(?:\s*\[\s*\])?/.exec(text.slice(from, to)) ?? [];
+  return { from, to: from + empty.length, insert: entry };
 }
 
 function stepOf(text: string, map: YAMLMap): Omit<ScriptStep, 'section' | 'index'> | null {

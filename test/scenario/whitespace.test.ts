@@ -80,13 +80,20 @@ test.for(Object.entries(LAYOUTS))("a lesson's header and steps can be read with 
   expect(readStepTexts(text)).toEqual(['First', 'Second']);
 });
 
-test.for(['name: x\n', 'name: x\nscript:\n', 'script: []\nname: x\n', '{ name: x }\n', '{ "name": "x", "script": [] }\n'])(
-  'the first script line can be added to %j',
-  (own) => {
-    for (const text of [own, ...Object.values(LAYOUTS).map((layOut) => layOut(own))])
-      expect(edit(text, insertLineEdit(text, 0, 'kill: s1')), text).toEqual({ name: 'x', script: [{ kill: 's1' }] });
-  },
-);
+test.for([
+  'name: x\n',
+  'name: x\nscript',
+  'name: x\nscript:\n',
+  'script: []\nname: x\n',
+  'name: x\nscript: # mine\n',
+  'script: [] # mine\nname: x\n',
+  '"script": []\nname: x\n',
+  '{ name: x }\n',
+  '{ "name": "x", "script": [] }\n',
+])('the first script line can be added to %j', (own) => {
+  for (const text of [own, ...Object.values(LAYOUTS).map((layOut) => layOut(own))])
+    expect(edit(text, insertLineEdit(text, 0, 'kill: s1')), text).toEqual({ name: 'x', script: [{ kill: 's1' }] });
+});
 
 test("a huge indent doesn't make a pattern too large", () => {
   const text = `${' '.repeat(100_000)}name: x`;
