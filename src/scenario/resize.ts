@@ -5,14 +5,16 @@ import { isDemonstration } from './demonstration.ts';
 import { parseDraft } from './yaml-text.ts';
 
 /** Keys that describe or predict the run with the old size. */
-const SIZE_DEPENDENT_KEYS = ['about', 'ask', 'answer', 'watch', 'beats', 'schedule', 'mark', 'clicks', 'explore'];
+const SIZE_DEPENDENT_KEYS = ['about', 'ask', 'answer', 'watch', 'beats', 'mark'];
+/** Keys that a user's own scenario keeps, because its verdict depends on them. A built-in scenario's are written for its one run. */
+const VERDICT_KEYS = ['expect', 'clicks', 'schedule', 'explore'];
 /** Long enough for a server to connect to the earlier ones before the next starts, so their attempts don't collide. */
 const STAGGER = '3ms';
 
 interface ResizeOptions {
   /** Whether the servers should start one after the other. */
   readonly isStaggered?: boolean;
-  /** A user's own expectations stay, or the script would pass without them. A built-in scenario's describe its one run. */
+  /** Whether the text may be the user's work, and not an unchanged built-in scenario. */
   readonly isOwn?: boolean;
 }
 
@@ -32,7 +34,7 @@ export function resizeEnsemble(
     // Starting in the middle of a run only makes sense if that skips its setup, or if it has no end to lead up to.
     if (!text.includes('workload:') && !isDemonstration(document.toJS())) document.delete('begin');
     for (const key of SIZE_DEPENDENT_KEYS) document.delete(key);
-    if (!isOwn) document.delete('expect');
+    if (!isOwn) for (const key of VERDICT_KEYS) document.delete(key);
     if (!isMap(document.get('ensemble'))) document.set('ensemble', document.createNode({}));
     document.setIn(['ensemble', 'servers'], String(voters));
     if (observers > 0) document.setIn(['ensemble', 'observers'], String(observers));

@@ -62,7 +62,7 @@ suite('browser', findChromium(), (chromium) => {
     await runCommand(page, '5 servers');
     await server(page, 's5').waitFor();
     await page.getByText(/^0 of 1 expectation/).waitFor();
-    const notice = page.getByText('Your scenario doesn’t fit this size');
+    const notice = page.getByText('The scenario doesn’t fit this size');
     expect(await notice.count()).toBe(0);
 
     await runCommand(page, '1 server');

@@ -24,8 +24,8 @@ export const ONE_RUN_NOTICE = {
 } as const;
 
 export const SCENARIO_REPLACED_NOTICE = {
-  title: 'Your scenario doesn’t fit this size',
-  text: `The servers that it names don’t match the new ensemble, so this is a simple example instead. To return to yours, press ${MOD}+Z or the browser’s Back button.`,
+  title: 'The scenario doesn’t fit this size',
+  text: `The servers that it names don’t match the new ensemble, so this is a simple example instead. To go back, press ${MOD}+Z or the browser’s Back button.`,
 } as const;
 
 /** Title and text of a notice. */
