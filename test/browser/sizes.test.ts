@@ -72,6 +72,15 @@ suite('browser', findChromium(), (chromium) => {
     expect(await notice.count()).toBe(0);
   });
 
+  test('a new size repeats the actions that an expectation depends on', async () => {
+    const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
+    await dropText(page, 'name: Mine\nscript:\n  - wait: 5s\nexpect:\n  - s1 is down\nclicks:\n  - { at: 1ms, kill: s1 }\n');
+    await titled(page, 'Mine').waitFor();
+    await runCommand(page, '5 servers');
+    await server(page, 's5').waitFor();
+    await server(page, 's1', 'Down').waitFor();
+  });
+
   test('a new size says that it is starting until its run is open', async () => {
     const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
     await page.evaluate(() => {

@@ -44,6 +44,14 @@ test.for(['clicks: [{ at: 1s, kill: s1 }]', 'schedule: [kill: s1]'])(
   },
 );
 
+test("without expectations, a user's own scenario starts without its actions", () => {
+  const own = 'name: Mine\nclicks: [{ at: 1s, kill: s3 }]\n';
+  expect(resizeEnsemble(own, ['s1', 's2', 's3'], 1, 0, { isOwn: true })).toEqual({
+    text: expect.not.stringContaining('kill'),
+    isReplaced: false,
+  });
+});
+
 test('a scenario that names a missing server, or adds one that now exists, gives way to a plain one', () => {
   expect(run(THREE, 1).names).toBe('s1 alice bob');
   expect(run(THREE.replace('- carol: create /a 1', '- add: s4'), 4).names).toBe('s1 s2 s3 s4 alice bob');

@@ -1,4 +1,5 @@
 /** Carries out what the user picks in the Ensemble pane. */
+import { replaceClicksSection } from '../../../src/scenario/click.ts';
 import { RING_SERVERS_MAX } from '../../../src/view/stage/sizes.ts';
 import type { ChaosSettings } from '../../../src/actions/chaos-faults.ts';
 import type { FaultEndingLine } from '../../../src/view/stage/faults.ts';
@@ -202,11 +203,12 @@ export const SERVERS_MAX = 99;
 
 export async function setEnsembleSize(voters: number, observers: number): Promise<void> {
   const { resizeEnsemble } = await import('../../../src/scenario/resize.ts');
-  const { scenario, run, stage } = getState();
+  const { scenario, run, stage, clicks } = getState();
   const names = stage.servers.map(({ name }) => name);
   const isStaggered = voters + observers > RING_SERVERS_MAX;
   const isOwn = scenario.id === null;
-  const { text, isReplaced } = resizeEnsemble(scenario.text, names, voters, observers, { isStaggered, isOwn });
+  const whole = replaceClicksSection(scenario.text, clicks);
+  const { text, isReplaced } = resizeEnsemble(whole, names, voters, observers, { isStaggered, isOwn });
 
   const options = { id: null, text, overrides: scenario.overrides, seed: run?.seed ?? null, event: null, clicks: [], plays: true };
   const outcome = await replaceOpenRun({ ...options, servers: voters + observers });
