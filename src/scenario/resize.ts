@@ -5,7 +5,7 @@ import { isDemonstration } from './demonstration.ts';
 import { parseDraft } from './yaml-text.ts';
 
 /** Keys that describe or predict the run with the old size. */
-const SIZE_DEPENDENT_KEYS = ['about', 'ask', 'answer', 'watch', 'beats', 'mark'];
+const SIZE_DEPENDENT_KEYS = ['about', 'ask', 'answer', 'watch', 'beats', 'mark', 'clicks'];
 /** Keys that a user's own scenario keeps, because its verdict depends on them. A built-in scenario's are written for its one run. */
 const VERDICT_KEYS = ['expect', 'schedule', 'explore'];
 /** Long enough for a server to connect to the earlier ones before the next starts, so their attempts don't collide. */
@@ -35,8 +35,6 @@ export function resizeEnsemble(
     if (!text.includes('workload:') && !isDemonstration(document.toJS())) document.delete('begin');
     for (const key of SIZE_DEPENDENT_KEYS) document.delete(key);
     if (!isOwn) for (const key of VERDICT_KEYS) document.delete(key);
-    // A new size starts without the user's actions, as a restart does, unless an expectation may depend on them.
-    if (!document.has('expect')) document.delete('clicks');
     if (!isMap(document.get('ensemble'))) document.set('ensemble', document.createNode({}));
     document.setIn(['ensemble', 'servers'], String(voters));
     if (observers > 0) document.setIn(['ensemble', 'observers'], String(observers));

@@ -63,7 +63,7 @@ suite('browser', findChromium(), (chromium) => {
     await server(page, 's5').waitFor();
     await page.getByText(/^0 of 1 expectation/).waitFor();
     const notice = page.getByText('The scenario doesn’t fit this size');
-    expect(await notice.count()).toBe(0);
+    expect(await page.getByText(/this size/i).count()).toBe(0);
 
     await runCommand(page, '1 server');
     await notice.waitFor();
@@ -72,13 +72,19 @@ suite('browser', findChromium(), (chromium) => {
     expect(await notice.count()).toBe(0);
   });
 
-  test('a new size repeats the actions that an expectation depends on', async () => {
+  test('a new size says that it leaves out a file’s saved actions, and Undo brings them back', async () => {
     const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
     await dropText(page, 'name: Mine\nscript:\n  - wait: 5s\nexpect:\n  - s1 is down\nclicks:\n  - { at: 1ms, kill: s1 }\n');
-    await titled(page, 'Mine').waitFor();
+    await server(page, 's1', 'Down').waitFor();
     await runCommand(page, '5 servers');
     await server(page, 's5').waitFor();
+    const notice = page.getByText('This size starts without your actions');
+    await notice.waitFor();
+
+    await page.keyboard.press('Control+z');
+    await server(page, 's5').waitFor({ state: 'detached' });
     await server(page, 's1', 'Down').waitFor();
+    expect(await notice.count()).toBe(0);
   });
 
   test('a new size says that it is starting until its run is open', async () => {

@@ -33,23 +33,12 @@ test("a user's own scenario keeps its expectations, so one that's false still fa
   expect(expectations.filter(({ ok }) => !ok).map(({ text }) => text)).toEqual(['/a = 2 on leader']);
 });
 
-test.for(['clicks: [{ at: 1s, kill: s1 }]', 'schedule: [kill: s1]'])(
-  "a user's own scenario keeps `%s`, which it needs to pass",
-  (entry) => {
-    const own = `${THREE.replace('s3 is LEADING', 's1 is down')}${entry}\n`;
-    const changed = resizeEnsemble(own, ['s1', 's2', 's3'], 5, 0, { isOwn: true }).text;
-    const { expectations } = runToEnd(openRun(parseScenario(changed, 'resized')));
-    expect(expectations.filter(({ text }) => text === 's1 is down')).toMatchObject([{ ok: true }]);
-    expect(run(own, 5).changed, 'a built-in scenario').not.toContain('kill');
-  },
-);
-
-test("without expectations, a user's own scenario starts without its actions", () => {
-  const own = 'name: Mine\nclicks: [{ at: 1s, kill: s3 }]\n';
-  expect(resizeEnsemble(own, ['s1', 's2', 's3'], 1, 0, { isOwn: true })).toEqual({
-    text: expect.not.stringContaining('kill'),
-    isReplaced: false,
-  });
+test("a user's own scenario keeps the schedule that it needs to pass", () => {
+  const own = `${THREE.replace('s3 is LEADING', 's1 is down')}schedule: [kill: s1]\n`;
+  const changed = resizeEnsemble(own, ['s1', 's2', 's3'], 5, 0, { isOwn: true }).text;
+  const { expectations } = runToEnd(openRun(parseScenario(changed, 'resized')));
+  expect(expectations.filter(({ text }) => text === 's1 is down')).toMatchObject([{ ok: true }]);
+  expect(run(own, 5).changed, 'a built-in scenario').not.toContain('kill');
 });
 
 test('a scenario that names a missing server, or adds one that now exists, gives way to a plain one', () => {

@@ -23,9 +23,16 @@ export const ONE_RUN_NOTICE = {
   text: 'The workbench uses one seed, and the first value of each variable.',
 } as const;
 
+const WAY_BACK = `To go back, press ${MOD}+Z or the browser’s Back button.`;
+
+export const ACTIONS_LEFT_OUT_NOTICE = {
+  title: 'This size starts without your actions',
+  text: `Only the script runs, so the result may differ. ${WAY_BACK}`,
+} as const;
+
 export const SCENARIO_REPLACED_NOTICE = {
   title: 'The scenario doesn’t fit this size',
-  text: `The servers that it names don’t match the new ensemble, so this is a simple example instead. To go back, press ${MOD}+Z or the browser’s Back button.`,
+  text: `The servers that it names don’t match the new ensemble, so this is a simple example instead. ${WAY_BACK}`,
 } as const;
 
 /** Title and text of a notice. */

@@ -1,5 +1,4 @@
 /** Carries out what the user picks in the Ensemble pane. */
-import { replaceClicksSection } from '../../../src/scenario/click.ts';
 import { RING_SERVERS_MAX } from '../../../src/view/stage/sizes.ts';
 import type { ChaosSettings } from '../../../src/actions/chaos-faults.ts';
 import type { FaultEndingLine } from '../../../src/view/stage/faults.ts';
@@ -15,7 +14,13 @@ import { replaceOpenRun } from '../../run/open-run.ts';
 import type { State, MenuTarget } from '../../store/state.ts';
 import { isInChallenge } from '../../store/current-step.ts';
 import { getState, update } from '../../store/store.ts';
-import { MEMBERSHIP_UNCHANGED_TITLE, NO_CLIENT_ERROR, RECONFIG_NEEDS_CLIENT, SCENARIO_REPLACED_NOTICE } from '../../text/notices.ts';
+import {
+  ACTIONS_LEFT_OUT_NOTICE,
+  MEMBERSHIP_UNCHANGED_TITLE,
+  NO_CLIENT_ERROR,
+  RECONFIG_NEEDS_CLIENT,
+  SCENARIO_REPLACED_NOTICE,
+} from '../../text/notices.ts';
 import { buildReconfigRequest, findSender, type ReconfigRequest } from './members.ts';
 import { addClientLines, isOnStage, isSending, planTraffic, trafficLines, type TrafficSetting } from './traffic.ts';
 
@@ -207,11 +212,12 @@ export async function setEnsembleSize(voters: number, observers: number): Promis
   const names = stage.servers.map(({ name }) => name);
   const isStaggered = voters + observers > RING_SERVERS_MAX;
   const isOwn = scenario.id === null;
-  const whole = replaceClicksSection(scenario.text, clicks);
-  const { text, isReplaced } = resizeEnsemble(whole, names, voters, observers, { isStaggered, isOwn });
+  const { text, isReplaced } = resizeEnsemble(scenario.text, names, voters, observers, { isStaggered, isOwn });
 
   const options = { id: null, text, overrides: scenario.overrides, seed: run?.seed ?? null, event: null, clicks: [], plays: true };
   const outcome = await replaceOpenRun({ ...options, servers: voters + observers });
-  if (outcome === 'open' && isOwn && isReplaced)
-    notify({ id: 'resize', of: 'run', kind: 'warning', ...SCENARIO_REPLACED_NOTICE, offers: [] });
+  if (outcome !== 'open' || !isOwn || (!isReplaced && clicks.length === 0)) return;
+
+  const loss = isReplaced ? SCENARIO_REPLACED_NOTICE : ACTIONS_LEFT_OUT_NOTICE;
+  notify({ id: 'resize', of: 'run', kind: 'warning', ...loss, offers: [] });
 }
