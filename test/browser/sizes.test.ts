@@ -87,6 +87,17 @@ suite('browser', findChromium(), (chromium) => {
     expect(await notice.count()).toBe(0);
   });
 
+  test('a new size says so if the scenario has an error without its actions, and Revert brings them back', async () => {
+    const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
+    await dropText(page, 'name: Mine\nclients: [alice]\nexpect: [/b = 2 on all]\nclicks: [{ at: 2s, alice: create /b 2 }]\n');
+    await titled(page, 'Mine').waitFor();
+    await runCommand(page, '5 servers');
+    await page.getByText('What’s left of the scenario has an error').waitFor();
+
+    await page.getByRole('button', { name: 'Revert' }).click();
+    await page.locator('.cm-content').getByText('create /b 2').waitFor();
+  });
+
   test('a new size says that it is starting until its run is open', async () => {
     const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
     await page.evaluate(() => {

@@ -25,10 +25,12 @@ export const ONE_RUN_NOTICE = {
 
 const WAY_BACK = `To go back, press ${MOD}+Z or the browser’s Back button.`;
 
-export const ACTIONS_LEFT_OUT_NOTICE = {
-  title: 'This size starts without your actions',
-  text: `Only the script runs, so the result may differ. ${WAY_BACK}`,
-} as const;
+export function actionsLeftOutNotice(canRun: boolean): NoticeText {
+  const text = canRun
+    ? `Only the script runs, so the result may differ. ${WAY_BACK}`
+    : 'What’s left of the scenario has an error. To go back, choose Revert in the editor.';
+  return { title: 'This size starts without your actions', text };
+}
 
 export const SCENARIO_REPLACED_NOTICE = {
   title: 'The scenario doesn’t fit this size',

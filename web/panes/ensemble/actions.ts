@@ -15,7 +15,7 @@ import type { State, MenuTarget } from '../../store/state.ts';
 import { isInChallenge } from '../../store/current-step.ts';
 import { getState, update } from '../../store/store.ts';
 import {
-  ACTIONS_LEFT_OUT_NOTICE,
+  actionsLeftOutNotice,
   MEMBERSHIP_UNCHANGED_TITLE,
   NO_CLIENT_ERROR,
   RECONFIG_NEEDS_CLIENT,
@@ -216,8 +216,8 @@ export async function setEnsembleSize(voters: number, observers: number): Promis
 
   const options = { id: null, text, overrides: scenario.overrides, seed: run?.seed ?? null, event: null, clicks: [], plays: true };
   const outcome = await replaceOpenRun({ ...options, servers: voters + observers });
-  if (outcome !== 'open' || !isOwn || (!isReplaced && clicks.length === 0)) return;
+  if (outcome === 'overtaken' || !isOwn || (!isReplaced && clicks.length === 0)) return;
 
-  const loss = isReplaced ? SCENARIO_REPLACED_NOTICE : ACTIONS_LEFT_OUT_NOTICE;
+  const loss = isReplaced ? SCENARIO_REPLACED_NOTICE : actionsLeftOutNotice(outcome === 'open');
   notify({ id: 'resize', of: 'run', kind: 'warning', ...loss, offers: [] });
 }
