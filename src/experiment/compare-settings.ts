@@ -50,8 +50,9 @@ export function rankSettings({ rows, runs: all }: Summary, name: string): Measur
     .sort((a, b) => compareFigures(a.median, b.median));
 }
 
+/** A table says that a wait ended `not within 60.0 s`, but a sentence says that its time is `over 60.0 s`. */
 function medianText({ median }: Spread): string {
-  return formatMeasurement(median.measured);
+  return formatMeasurement(median.measured).replace(/^not within/, 'over');
 }
 
 function describeMedians(experiment: Experiment, ranked: readonly MeasuredSetting[], subject: string): Sentence {

@@ -83,7 +83,7 @@ describe('the answer', () => {
   test('names the highest median, and what each variable alone makes of it', () => {
     expect(formatAnswer(summaryOf([1, 2, 3], [2, 2, 2], [9, null, null], [7, 8, 9]), 'recovery')).toBe(
       'The expectation "recovery below 10s" failed in 2 of 3 runs with fault=pause, tick=2s. ' +
-        'The median "recovery" time is not within 60.0 s (fault=pause, tick=2s). ' +
+        'The median "recovery" time is over 60.0 s (fault=pause, tick=2s). ' +
         'Changing one variable makes that 2.0 s (fault=kill) or 8.0 s (tick=500ms). ' +
         "The runs with fault=pause, tick=2s split into groups: 2 of 3 runs didn't finish within 60.0 s, and the rest took 9.0 s. " +
         '3 seeds are too few to tell whether "fault" and "tick" matter.',
@@ -111,10 +111,10 @@ describe('the answer', () => {
         const medians = sorted.map((row) => row[1]!);
         const answer = formatAnswer(summaryOf(...rows), 'recovery');
         const isApart = sorted.some((a) => sorted.some((b) => a[2]! < b[0]!));
-        expect(isApart || /too few to tell|in every setting|not within/.test(answer)).toBe(true);
+        expect(isApart || /too few to tell|in every setting|over 60/.test(answer)).toBe(true);
         if (new Set(medians).size === 1) return;
         const highest = medians.lastIndexOf(Math.max(...medians));
-        const [top, otherFault, otherTick] = [0, 2, 1].map((flip) => `${medians[highest ^ flip]}.0 s`.replace('Infinity', 'not within 60'));
+        const [top, otherFault, otherTick] = [0, 2, 1].map((flip) => `${medians[highest ^ flip]}.0 s`.replace('Infinity', 'over 60'));
         expect(answer).toContain(` ${top} (fault=${highest < 2 ? 'kill' : 'pause'}, tick=`);
         expect(answer).toContain(`that ${otherFault} (fault=${highest < 2 ? 'pause' : 'kill'}) or ${otherTick} (tick=`);
       }),
