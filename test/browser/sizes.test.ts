@@ -116,6 +116,24 @@ suite('browser', findChromium(), (chromium) => {
     await sign.waitFor({ state: 'detached' });
   });
 
+  test('a second click in the size menu builds on a size that is still opening', async () => {
+    const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
+    // The first size never opens.
+    await page.evaluate(() => {
+      const send = Reflect.get(Worker.prototype, 'postMessage') as (this: Worker, message: unknown) => void;
+      Worker.prototype.postMessage = function (message: { type: string }): void {
+        if (message.type !== 'open') return send.call(this, message);
+        Worker.prototype.postMessage = send;
+      };
+    });
+    await page.getByRole('button', { name: '3 servers' }).click();
+    await page.getByRole('radio', { name: '5', exact: true }).click();
+    await page.getByText('Starting 5 servers…').waitFor();
+    await page.getByRole('button', { name: 'More observers' }).click();
+    await server(page, 's6', 'Observer').waitFor();
+    expect(await server(page, 's5', 'Observer').count()).toBe(0);
+  });
+
   test('a large ensemble is drawn while it starts, and can be paused, undone, and redone', { tags: ['full'] }, async () => {
     const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
     // The worker gets its second request to catch up only at `release`.

@@ -1,5 +1,5 @@
 /** The number of voters and observers. */
-import type { ReactElement } from 'react';
+import { useState, type ReactElement } from 'react';
 import { RING_SERVERS_MAX } from '../../../../src/view/stage/sizes.ts';
 import { Button } from '../../../browser/ui/Button.tsx';
 import { SegmentedControl } from '../../../browser/ui/Segmented.tsx';
@@ -11,11 +11,15 @@ import './settings.css';
 
 const SIZES = [1, 2, 3, 4, 5, 7, 9, 15, 31, 51, SERVERS_MAX];
 
+interface Size {
+  readonly voters: number;
+  readonly observers: number;
+}
+
 export function EnsembleSizeSettings(): ReactElement {
   const { servers, quorum, freeName } = useStore((state) => state.stage);
   const isRecorded = useStore((state) => (state.run?.recorded ?? null) !== null);
-  const voters = servers.filter(({ membership }) => membership === 'voter').length;
-  const observers = servers.filter(({ membership }) => membership === 'observer').length;
+  const [{ voters, observers }, resize] = useEnsembleSize();
   const sizes = [...new Set([...SIZES, voters])].sort((a, b) => a - b);
   const stepper = (label: string, icon: 'plus' | 'minus', to: number): ReactElement => (
     <Button
@@ -23,7 +27,7 @@ export function EnsembleSizeSettings(): ReactElement {
       icon={icon}
       aria-label={`${label} ${ENSEMBLE_SIZE_TEXT.observers.toLowerCase()}`}
       isDisabled={isRecorded || to < 0 || voters + to > SERVERS_MAX}
-      onPress={() => void setEnsembleSize(voters, to)}
+      onPress={() => resize({ voters, observers: to })}
     />
   );
   return (
@@ -40,7 +44,7 @@ export function EnsembleSizeSettings(): ReactElement {
           onChange={(count) => {
             // The menu would cover the election, and take the first click on Pause.
             if (count > RING_SERVERS_MAX) showPopup(null);
-            void setEnsembleSize(count, Math.max(0, Math.min(observers, SERVERS_MAX - count)));
+            resize({ voters: count, observers: Math.max(0, Math.min(observers, SERVERS_MAX - count)) });
           }}
         />
       </div>
@@ -73,4 +77,17 @@ export function EnsembleSizeSettings(): ReactElement {
       </p>
     </div>
   );
+}
+
+/** While a new size is still opening, the next click builds on it. */
+function useEnsembleSize(): [Size, (size: Size) => void] {
+  const servers = useStore((state) => state.stage.servers);
+  const [opening, setOpening] = useState<Size | null>(null);
+  const count = (kind: 'voter' | 'observer'): number => servers.filter(({ membership }) => membership === kind).length;
+
+  const resize = (size: Size): void => {
+    setOpening(size);
+    void setEnsembleSize(size.voters, size.observers).finally(() => setOpening((latest) => (latest === size ? null : latest)));
+  };
+  return [opening ?? { voters: count('voter'), observers: count('observer') }, resize];
 }
