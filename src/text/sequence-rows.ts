@@ -137,6 +137,7 @@ export const FACT_TEXT = {
     acts(servers, 'join'),
     afterUs > 0 ? `${timeSpanText(afterUs)} later` : 'after the quorum',
   ],
+  absent: (servers: Names): string => `${list(servers)} ${servers.length === 1 ? 'hasn’t' : 'haven’t'} joined yet`,
   counted: ([name, detail]: RowWords, count: number): RowWords => [count === 1 ? name : `${name} ×${count}`, detail],
   givesUp: (servers: Names, reason: string): RowWords => [
     `${acts(servers, 'give')} up`,

@@ -2,18 +2,22 @@
 
 import { expect, test } from 'vitest';
 import { sessionRecordOf } from '../../src/actions/script-memory.ts';
+import { findLastingExchange, listEntries } from '../../src/view/live/story-entries.ts';
+import { listStoryRows } from '../../src/view/live/story-rows.ts';
 import { listEarlierPhases } from '../../src/view/sequence/folded-phases.ts';
 import { layOutSequence } from '../../src/view/sequence/layout.ts';
 import { listForms } from '../../src/view/sequence/short-forms.ts';
 import type { ChartRow, SequenceChart } from '../../src/view/sequence/view-model.ts';
-import { lostSessionsText } from '../../web/text/fault-result.ts';
+import { impactText, lostSessionsText } from '../../web/text/fault-result.ts';
 import { stepText } from '../../web/text/steps.ts';
+import { rowText } from '../../web/text/story.ts';
+import { frameAt } from '../../web/worker/frame.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { chartAtCursor } from '../../web/worker/sequence-chart.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { everyNth } from '../support/sample.ts';
 import { playTo } from './live-run.ts';
-import { scenarioText } from './moment.ts';
+import { NOTHING, scenarioText } from './moment.ts';
 
 const SHORTEST =
   /^Election votes Quorum Discovery FOLLOWERINFO LEADERINFO ACKEPOCH Quorum Sync (?:(?:DIFF|TRUNC|SNAP) )+NEWLEADER ACK Quorum UPTODATE$/;
@@ -34,6 +38,12 @@ function openGroup(servers: number, observers: number, seed: number): Session {
 
 function takeoverOf(session: Session): SequenceChart {
   return chartAtCursor(session, { step: logOf(session).live.steps.findLast(({ facts }) => facts.kind === 'established')!.event }).chart!;
+}
+
+function leadOf(session: Session): string | undefined {
+  const past = { rows: listStoryRows(frameAt(session, NOTHING).live.progress.rows), failedLines: [], prints: [], reached: 0 };
+  const entries = listEntries({ ...past, open: findLastingExchange(past), results: [], causes: [], upcoming: [], points: [], end: null });
+  return entries.flatMap((entry) => (entry.kind === 'open' && entry.lead?.action ? rowText(entry.lead.action, null) : []))[0];
 }
 
 /** The leader, and the voters whose dots in a row are solid. */
@@ -67,6 +77,14 @@ test.for(everyNth(CASES, 7))(
       ),
     ).toBe((servers + 1) / 2);
 
+    // Every server that could have joined has an arrow, or else the last row names it.
+    const release = shortest.at(-1)!;
+    const unseen = chart.lines.filter(({ role }, i) => role !== 'leader' && !release.arrows.some(({ to }) => to === i));
+    const absent = unseen.map(({ name }) => name).filter((name) => name !== `s${servers}`);
+    expect(release.absent.match(/s\d+|^\d+/g) ?? []).toEqual(absent.length > 3 ? [String(absent.length)] : absent);
+
+    expect(leadOf(session)).toBe(`You ${fault === 'kill' ? 'killed' : 'isolated'} s${servers}.`);
+
     const losers = sessionRecordOf(session.cursor.ensemble.world).expiries.map(({ client }) => client);
     const expected = session.cursor.ensemble.clients.filter(({ node }) => losers.includes(node)).map(({ name }) => name);
     expect(
@@ -83,6 +101,31 @@ test.for(everyNth(CASES, 7))(
 test('a killed client’s result leads to the leader’s decision', () => {
   const { live } = logOf(playTo(playTo(openGroup(3, 0, 1), 3, { kill: 'bob' }), 20));
   expect(live.steps.find(({ event }) => event === live.faults.results.at(-1)!.sessionLoss)?.facts).toMatchObject({ kind: 'expiry' });
+});
+
+test('a client that gives up is told with its timeout, and with the attempt that used it up', () => {
+  const { live } = logOf(playTo(playTo(openGroup(3, 0, 1), 3, { isolate: 'leader' }), 20));
+  const { facts } = live.steps.find(({ event }) => event === live.faults.results.at(-1)!.sessionLoss)!;
+
+  // Bob knows two servers, so an attempt lasts half of his timeout.
+  expect(stepText(facts, false, null)).toMatch(/4\/3 of its 10 s timeout .* It lost 5 s waiting for s3 to answer\.$/);
+});
+
+test('a takeover names its fault and its missing observer, although observers noticed first', () => {
+  const session = playTo(playTo(openGroup(3, 2, 3), 3, { kill: 'leader' }), 8);
+  expect(leadOf(session)).toBe('You killed s3.');
+  expect(listForms(takeoverOf(session)).map((form) => form.map(({ absent }) => absent).join(''))).toContain('s5 hasn’t joined yet');
+});
+
+test('an outage that a slow client prolongs says so', () => {
+  const session = playTo(playTo(openGroup(3, 0, 1), 2, { kill: 'bob' }), 20, { kill: 'leader' });
+  playTo(playTo(session, 20.1, { pause: 'alice' }), 24, { resume: 'alice' });
+
+  const { live, processes } = logOf(playTo(session, 32));
+  const result = live.faults.results.at(-1)!;
+  const [, seconds] = /That includes ([\d.]+) s until a client reconnected\.$/.exec(impactText(result).join(''))!;
+  const takeover = processes.servers.findLast(({ role }) => role === 'leader')!;
+  expect(Number(seconds)).toBeCloseTo((result.downtime!.to - takeover.at) / 1e6, 0);
 });
 
 test('a winner with the newest log isn’t said to win by its ID', () => {

@@ -50,12 +50,13 @@ export const GROUP_TEXT = {
   client: 'Client',
 } as const;
 
-export const COUNTDOWN_LABELS: Readonly<Record<CountdownKind | 'check', string>> = {
+export const COUNTDOWN_LABELS: Readonly<Record<CountdownKind | 'check' | 'old', string>> = {
   check: 'steps down',
   follower: 'syncLimit',
   leader: 'syncLimit',
   connection: 'read timeout',
   session: 'session',
+  old: 'old session',
 };
 
 export const WRITE_STAGE_LABELS = { fsynced: 'fsynced', sent: 'ACK sent', acked: 'acked', applied: 'applied' } as const;

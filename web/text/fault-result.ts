@@ -47,6 +47,8 @@ export const REPLAY_TEXT = { title: 'Replays without the faults', compare: 'Comp
 const REPAIRS_SHOWN = 2;
 /** A shorter lack of a quorum is only the gap between two lines of a script. */
 const NO_QUORUM_MIN_US = 1_000_000;
+/** A client's pauses between two attempts add up to less than this. */
+const SLOW_RETURN_US = 2_000_000;
 
 /** Lost writes come before any outage. */
 export function impactText(result: FaultResult): Emphasized {
@@ -90,13 +92,19 @@ function quorumText(result: FaultResult): Emphasized | null {
 
 const downtimeText = ({ from, to }: Downtime): string => timeSpanText(to - from);
 
+/** The downtime lasts until a client is back, which a chart that ends with the takeover doesn't show. */
+function slowReturnText({ parts }: FaultResult): string {
+  const { durationUs = 0 } = parts.find(({ phase }) => phase === 'reconnect') ?? {};
+  return durationUs < SLOW_RETURN_US ? '' : ` That includes ${timeSpanText(durationUs)} until a client reconnected.`;
+}
+
 function serviceText(result: FaultResult): Emphasized {
   const { impact, traffic } = result;
   const requests = traffic === 'reads' ? 'Reads' : 'Writes';
   const repair = headlineRepair(result);
   const backoff = result.parts.some(({ phase }) => phase === 'backoff') && result.elected === null ? ' and TCP retransmitted' : '';
   const until = repair === undefined ? '' : `, until ${repairText(repair)}${backoff}`;
-  if (result.downtime !== null) return ['No write was possible for ', downtimeText(result.downtime), `${until}.`];
+  if (result.downtime !== null) return ['No write was possible for ', downtimeText(result.downtime), `${until}.${slowReturnText(result)}`];
 
   switch (impact.kind) {
     case 'still-stopped':

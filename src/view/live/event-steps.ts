@@ -6,11 +6,9 @@ import { findWorkingQuorum } from '../../ensemble/health.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { isServer } from '../../ensemble/views.ts';
 import { beginnerSentence } from '../../text/narration/beginner.ts';
-import { GIVING_UP } from '../../text/narration/client.ts';
 import { narrateBriefly } from '../../text/narration/event-lines.ts';
 import { narratedNotes, needsSubject } from '../../text/narration/narrate.ts';
 import { isRegistrationCall } from '../../zookeeper/client/registration.ts';
-import { NO_SESSION } from '../../zookeeper/server/protocol.ts';
 import { ephemeralsOf } from '../../zookeeper/server/tree/data-tree.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import type { Txn } from '../../zookeeper/zab/txn.ts';
@@ -22,7 +20,7 @@ import { namesWithSessionOwners } from '../record/session-owners.ts';
 import { stageViewModel } from '../stage/stage.ts';
 import { isElectionOpen } from './election-steps.ts';
 import { describeAction, RECONNECTING_VERBS, type FaultAction } from './fault-actions.ts';
-import { tellDisconnection } from './hang-ups.ts';
+import { tellDisconnection, tellGivingUp } from './hang-ups.ts';
 import type { LiveHistory } from './history.ts';
 import { findSender } from './request-steps.ts';
 import { addStep, singleStep, type NextStep } from './steps.ts';
@@ -101,7 +99,7 @@ export function recordKeyEventStep(eventLog: EventLog, ensemble: Ensemble, keyEv
   const lines = narrateBriefly(keyEvent.notes, { names, who, txn, isStartup });
   const subject = lines[0] !== undefined && needsSubject(lines[0].note) && node !== -1 ? `${who} ` : '';
   const losses = lines.map(({ note }) => tellDisconnection(eventLog, ensemble, note, names));
-  const texts = lines.map(({ note, text }, i) => losses[i]?.text ?? explainGivingUp(ensemble, who, note) ?? text);
+  const texts = lines.map(({ note, text }, i) => losses[i]?.text ?? tellGivingUp(eventLog, ensemble, note, names) ?? text);
   const sentence = subject + texts.join('; ');
   // Every request that was still on its way through the session's old server is rejected in turn, with its own steps in between.
   const last = live.steps.findLast(({ facts }) => facts.kind === 'event')?.facts;
@@ -115,14 +113,6 @@ export function recordKeyEventStep(eventLog: EventLog, ensemble: Ensemble, keyEv
 function isFatalNote(note: EventNote): boolean {
   if (note.type === 'node-down') return note.how === 'exit' && note.why !== 'stopped';
   return note.type === 'refused-to-start' || note.type === 'bind-abandoned';
-}
-
-/** Says which releases' clients give up a session; null for any other note, and for Curator, which does so with every release. */
-function explainGivingUp({ spec }: Ensemble, who: string, note: EventNote): string | null {
-  if (note.type !== 'client-expired' || note.by !== 'client' || note.session === NO_SESSION) return null;
-
-  const isCurator = spec.clients.some(({ name, followsCurator }) => name === who && followsCurator === true);
-  return isCurator ? null : `gives up its session ${GIVING_UP}, as clients do since 3.9.3`;
 }
 
 /** A client's loss of its connection shares a row with what came of it. */

@@ -1,9 +1,11 @@
-/** A client only sees its connection end. Story says why, from the same evidence as the client's history. */
+/** A client only sees its connection or its session end. Story says why, from the same evidence as the client's history. */
 import type { EventNote } from '../../actions/note.ts';
+import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { describeConnectionLoss } from '../../text/connection-loss.ts';
-import { describeHangUp, type HangUpCause } from '../../text/narration/client.ts';
+import { describeGivingUp, describeHangUp, type HangUpCause } from '../../text/narration/client.ts';
+import { NO_SESSION } from '../../zookeeper/server/protocol.ts';
 import type { LeaveReason } from '../../zookeeper/zab/note.ts';
 import { explainClientLoss, type ExplainedLoss } from '../causes/lost-connection.ts';
 import type { EventLog } from '../record/event-log.ts';
@@ -22,6 +24,9 @@ export interface Disconnection {
   readonly hangUp: HangUp | null;
 }
 
+/** A server that refuses a client does so at once, so an attempt of this length was left unanswered. */
+const LONG_ATTEMPT_US = 1_000_000;
+
 /** Returns null unless the latest event's note is about a connection that timed out, or that ended for a known reason. */
 export function tellDisconnection(eventLog: EventLog, ensemble: Ensemble, note: EventNote, names: NameLookup): Disconnection | null {
   if (note.type !== 'client-state' || note.server === null) return null;
@@ -38,6 +43,19 @@ export function tellDisconnection(eventLog: EventLog, ensemble: Ensemble, note: 
   const server = names.node(note.server);
   const hangUp = { client: names.node(node), server, cause, departure: left?.role === 'FOLLOWING' ? left.why : null };
   return { text: describeHangUp(cause, { servers: server, serverCount: 1, clientCount: 1 }), hangUp };
+}
+
+/** Returns null unless the latest event's note is about a Java client that gave up its session. Curator has a rule of its own. */
+export function tellGivingUp({ connections }: EventLog, ensemble: Ensemble, note: EventNote, names: NameLookup): string | null {
+  if (note.type !== 'client-expired' || note.by !== 'client' || note.session === NO_SESSION) return null;
+
+  const { world, clients, spec } = ensemble;
+  const handle = clients.find(({ node }) => node === world.record.node);
+  if (handle === undefined || spec.clients.some(({ name, followsCurator }) => name === handle.name && followsCurator === true)) return null;
+
+  const attempt = connections.clients.get(handle.node)?.longestAttempt ?? null;
+  const wait = attempt === null || attempt.durationUs < LONG_ATTEMPT_US ? null : { ...attempt, server: names.node(attempt.server) };
+  return describeGivingUp(peek(world.parts, handle.client).timeoutMs, wait);
 }
 
 function findSharedCause({ reason, departure }: ExplainedLoss): HangUpCause | null {

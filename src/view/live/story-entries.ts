@@ -160,9 +160,20 @@ function rowEntries(
 
   const reasons = listReasons(others, event, own.last);
   const rest = others.filter((row) => !reasons.includes(row) && (!open.isAtCursor || row.first <= event));
-  const previous = rest.findLast((row) => row.event <= event);
-  const action = previous !== undefined && isAction(previous) ? previous : null;
-  return [...rest.filter((row) => row !== action).map(entryOf), { ...opened, event, lead: { action, reasons } }];
+  const earlier = rest.filter((row) => row.event <= event);
+  const action = findLeadingAction(earlier);
+
+  // If other rows came in between, the action also keeps its place above them.
+  const listed = action === earlier.at(-1) ? rest.filter((row) => row !== action) : rest;
+  return [...listed.map(entryOf), { ...opened, event, lead: { action, reasons } }];
+}
+
+/** Returns the action right before a takeover, or else the latest one if it cost the quorum that no takeover has restored since. */
+function findLeadingAction(earlier: readonly StoryRow[]): StoryRow | null {
+  const row = earlier.findLast((each) => isAction(each) || each.last.sequence.topic === 'election');
+  if (row?.last.facts.kind !== 'fault') return null;
+
+  return row === earlier.at(-1) || row.last.facts.actions.at(-1)?.hasQuorum === false ? row : null;
 }
 
 /** Clients may lose their connections before any server notices, so the rows that lead right up to a takeover count too. */

@@ -4,14 +4,16 @@ import type { ChartRow, SequenceChart } from './view-model.ts';
 /** A wait of this length is most of an outage, so it's the last thing to go. */
 const LONG_WAIT_US = 1_000_000;
 
-/** Each form keeps every phase. The votes fold first, then the stragglers and the waits, and then the glosses. */
+/** Each form keeps every phase. The votes fold first, then the stragglers and the waits, then the glosses, and then who made each quorum. */
 export function listForms({ rows, merged }: Pick<SequenceChart, 'rows' | 'merged'>): (readonly ChartRow[])[] {
   if (merged === null) return [rows];
 
   const withLongWaits = dropWaits(merged.handshakes, LONG_WAIT_US);
   const bare = withLongWaits.map(dropGloss);
-  const forms = [rows, merged.votes, merged.handshakes, withLongWaits, bare, dropWaits(bare, Infinity)];
-  return forms.filter((form, i) => form === bare || form.length < (forms[i - 1]?.length ?? Infinity));
+  const withoutWaits = dropWaits(bare, Infinity);
+  const forms = [rows, merged.votes, merged.handshakes, withLongWaits, bare, withoutWaits];
+  const shorter = forms.filter((form, i) => form === bare || form.length < (forms[i - 1]?.length ?? Infinity));
+  return [...shorter, withoutWaits.map((row) => (row.kind === 'quorum' ? { ...row, detail: '' } : row))];
 }
 
 /** What was saved during a wait moves to the row above. The heading of the stragglers' waits goes with them. */

@@ -5,6 +5,7 @@ import { roleAt } from '../facts/processes.ts';
 import { isRead, type Message } from '../record/transcript.ts';
 import { describeDelay, isLate } from './delays.ts';
 import { exchangeUpTo, notesOfType, type ChartSource, type Exchange } from './exchange.ts';
+import { isHello } from './handshake-rows.ts';
 import { joinAccount } from './join-account.ts';
 import { chartLines, cutsAt, type ChartLine } from './lines.ts';
 import { mergeHandshakes, mergeVotes } from './merged-rows.ts';
@@ -46,6 +47,8 @@ export interface ChartRow {
   readonly detail: string;
   /** What went wrong with its messages; '' for nothing. */
   readonly trouble: string;
+  /** On a takeover's first UPTODATE, the running servers that have no handshake in the chart; '' otherwise. */
+  readonly absent: string;
   /** How long a phase or a slow message took; '' for other rows. */
   readonly took: string;
   readonly durationUs: number;
@@ -144,6 +147,7 @@ function placeRows(listed: readonly ListedRow[], frame: ChartFrame, source: Char
   const { cursor, horizon } = source;
   const lineOf = new Map(lines.flatMap(({ nodes }, i) => nodes.map((node) => [node, i] as const)));
   const current = findCurrent(listed, source);
+  const release = listed.find(({ messages }) => messages.some(({ packet }) => packet.type === 'UPTODATE'));
   const statesAt = makeLineStates(exchange, listed, lines, source);
   const saves = placeSaves(frame.saves, listed, lines, source);
 
@@ -162,6 +166,7 @@ function placeRows(listed: readonly ListedRow[], frame: ChartFrame, source: Char
       fold: row.fold,
       tense: i > current ? 'future' : reached,
       trouble: describeTrouble(row, source),
+      absent: row === release ? describeAbsent(frame, row, source) : '',
       took: row.kind === 'phase' ? timeSpanText(row.durationUs) : describeDelay(row, source),
       saves: saves.get(i) ?? [],
       arrows: placeArrows(row, lineOf, i > current ? horizon.event : cursor.event, source),
@@ -170,6 +175,18 @@ function placeRows(listed: readonly ListedRow[], frame: ChartFrame, source: Char
       barrier: findBarrier(lines, shownEvent(row), source),
     };
   });
+}
+
+/** A server that misses a takeover rejoins in an exchange of its own. The lines show which are down, paused, or cut off. */
+function describeAbsent({ exchange, lines }: ChartFrame, { event }: Row, source: ChartSource): string {
+  const [leader] = notesOfType(exchange, 'established');
+  if (exchange.kind !== 'takeover' || leader === undefined) return '';
+
+  const isCut = cutsAt(source, event);
+  const learners = new Set(exchange.messages.filter(isHello).map(({ from }) => from));
+  const running = lines.flatMap(({ role, nodes }) => (role === 'server' || role === 'observer' ? nodes : []));
+  const absent = running.filter((node) => !learners.has(node) && !isCut(leader.node, node));
+  return absent.length === 0 ? '' : FACT_TEXT.absent(absent.map(source.names.node));
 }
 
 /** Returns the saves below each row, by its index. A history that's saved in several steps has the last one's mark. */

@@ -133,7 +133,7 @@ function RowItem({ id, row, route, isActive, isHidden, gist, onGo, onToggle, chi
 }
 
 function RowWords({ row, gist }: { readonly row: ChartRow; readonly gist?: string | undefined }): ReactElement {
-  const { fold, name, detail, trouble, took } = row;
+  const { fold, name, detail, trouble, absent, took } = row;
   return (
     <>
       <span className="sequence-words">
@@ -143,6 +143,7 @@ function RowWords({ row, gist }: { readonly row: ChartRow; readonly gist?: strin
         </b>{' '}
         {gist !== undefined && <span className="sequence-gist">› {gist} </span>}
         <span>{detail}</span> {trouble !== '' && <em>{trouble}</em>}
+        {absent !== '' && <span className="sequence-absent">{absent}</span>}
       </span>
       {took !== '' && <small className="sequence-took"> {took}</small>}
     </>

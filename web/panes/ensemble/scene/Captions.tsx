@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react';
 import type { StageViewModel } from '../../../../src/view/stage/stage.ts';
 import { boxStyle, type Box } from '../../../robots/geometry.ts';
-import { ELECTION_TEXT, electionCaption, voteCountText } from '../../../text/election.ts';
+import { ELECTION_TEXT, electionCaption, loneVoterCaption, voteCountText } from '../../../text/election.ts';
 import { moreClientsText, SERVER_CARD_TEXT } from '../../../text/ensemble.ts';
 import { SERVER_TEXT } from '../../../text/robots.ts';
 import { CAPTION_LINE_HEIGHT } from '../layout/caption-rooms.ts';
@@ -47,14 +47,21 @@ function listSubjects({ stage, layout }: SceneView): string[] {
   const path = layout.card.hasDetails ? undefined : stage.subject?.servers.find(({ znode }) => znode !== null)?.znode?.path;
   const write = stage.subject?.servers[0]?.write ?? null;
   const hidden = stage.moreClients + stage.clients.filter(({ node }) => !layout.boxes.has(node)).length;
-  const round = Math.max(0, ...stage.election.ballots.map((ballot) => ballot.round));
   const fits = (text: string): boolean => measureText(text, FONT_SIZE) <= layout.rooms.subject.width;
   return [
     ...(hidden > 0 ? [moreClientsText(hidden)] : []),
     ...(path === undefined ? [] : [[SERVER_CARD_TEXT.copiesOf(path)].find(fits) ?? path]),
     ...(write === null ? [] : [SERVER_CARD_TEXT.write(write.zxid)]),
-    ...(round > 0 ? [electionCaption(round), ...[ELECTION_TEXT.legend].filter(fits)] : []),
+    ...(stage.election.ballots.length > 0 ? [describeElection(stage), ...[ELECTION_TEXT.legend].filter(fits)] : []),
   ];
+}
+
+/** A server that votes alone, such as an isolated one, doesn't put a working ensemble into an election. */
+function describeElection({ servers, election: { ballots } }: StageViewModel): string {
+  const [first, ...others] = ballots;
+  const isLed = servers.some(({ role, serving }) => role === 'leading' && serving);
+  if (isLed && first !== undefined && others.length === 0) return loneVoterCaption(first.name);
+  return electionCaption(Math.max(...ballots.map(({ round }) => round)));
 }
 
 export function findCount(stage: StageViewModel): Count | null {

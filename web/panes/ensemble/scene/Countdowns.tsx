@@ -22,8 +22,8 @@ const STEP_US = 100_000;
 
 export function Countdowns({ countdowns, layout, clock, asking }: Props): ReactElement {
   const time = useSyncExternalStore(clock.subscribe, () => (countdowns.length === 0 ? 0 : Math.round(clock.now() / STEP_US) * STEP_US));
-  const readingOf = ({ kind, peer, endsAt, lengthUs }: Countdown): Reading => ({
-    label: COUNTDOWN_LABELS[kind === 'leader' && peer === '' ? 'check' : kind],
+  const readingOf = ({ kind, peer, endsAt, lengthUs, isOld }: Countdown): Reading => ({
+    label: isOld ? COUNTDOWN_LABELS.old : COUNTDOWN_LABELS[kind === 'leader' && peer === '' ? 'check' : kind],
     part: (endsAt - time) / lengthUs,
     value: tenthsText(endsAt - time),
   });
