@@ -3,7 +3,7 @@ import { notesOf } from '../actions/note.ts';
 import { isServing } from '../actions/server-states.ts';
 import { joinWithAnd } from '../base/english.ts';
 import type { Run } from '../simulation/run-scenario.ts';
-import { givingUpText } from '../text/narration/client.ts';
+import { GIVING_UP } from '../text/narration/client.ts';
 
 export interface ClientRule {
   readonly rule: 'curator' | 'gives-up' | 'keeps-trying';
@@ -65,10 +65,8 @@ export function describeClientRules(rules: readonly ClientRule[]): string[] {
   const [newer, older] = [nameOf('gives-up'), nameOf('keeps-trying')];
   const contrast = older === '' ? 'clients before 3.9.3 keep trying' : `${older} keeps trying`;
   return [
-    newer === '' ? '' : `${newer} gives up its session ${givingUpText()}, but ${contrast}`,
-    newer === '' && older !== ''
-      ? `${older} keeps trying, as all do before 3.9.3, but later ones give up their session ${givingUpText()}`
-      : '',
+    newer === '' ? '' : `${newer} gives up its session ${GIVING_UP}, but ${contrast}`,
+    newer === '' && older !== '' ? `${older} keeps trying, as all do before 3.9.3, but later ones give up their session ${GIVING_UP}` : '',
     nameOf('curator') === '' ? '' : 'Curator gives up its session after one timeout without a connection',
   ].filter((sentence) => sentence !== '');
 }

@@ -206,6 +206,15 @@ suite('browser', findChromium(), (chromium) => {
     await page.waitForFunction(() => /seed=7(&|$)/.test(location.hash) && location.hash.includes('do='));
   });
 
+  test('another seed opens after the scenario’s setup, as the first one does', async () => {
+    const page = await openAt(900, 'basics/live-group');
+    await button(page, 'Seed 1').click();
+    await page.getByRole('textbox', { name: 'Seed' }).fill('4');
+    await page.keyboard.press('Enter');
+    await button(page, 'Seed 4').waitFor();
+    expect(Number(await page.locator('.page').getAttribute('data-event'))).toBeGreaterThan(500);
+  });
+
   test('on a phone, the options are in a menu, and axe finds no violations', { tags: ['full'] }, async () => {
     const page = await openAt(650, 'failures/leader-crash', { colorScheme: 'dark', viewport: { width: 390, height: 844 } });
     await button(page, TIMELINE_TEXT.more).click();

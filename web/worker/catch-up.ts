@@ -26,6 +26,11 @@ export function finishCatchingUp(session: Session, progress: Progress): void {
   }
 }
 
+export function goToOpening(session: Session, progress: Progress): void {
+  session.arrival = { event: null, head: 0 };
+  finishCatchingUp(session, progress);
+}
+
 /** Runs one slice, and leaves the cursor at the end of the branch, or else at the moment at which the run opens. */
 export function catchUp(session: Session, eventsMax = EVENTS_PER_SLICE): void {
   const { arrival } = session;
