@@ -137,7 +137,8 @@ export const FACT_TEXT = {
     acts(servers, 'join'),
     afterUs > 0 ? `${timeSpanText(afterUs)} later` : 'after the quorum',
   ],
-  absent: (servers: Names): string => `${list(servers)} ${servers.length === 1 ? 'hasn’t' : 'haven’t'} joined yet`,
+  joinsLater: (servers: Names): string => `${acts(servers, 'join')} later`,
+  notJoined: (servers: Names): string => `${list(servers)} ${servers.length === 1 ? 'hasn’t' : 'haven’t'} joined`,
   counted: ([name, detail]: RowWords, count: number): RowWords => [count === 1 ? name : `${name} ×${count}`, detail],
   givesUp: (servers: Names, reason: string): RowWords => [
     `${acts(servers, 'give')} up`,

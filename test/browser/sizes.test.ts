@@ -85,6 +85,11 @@ suite('browser', findChromium(), (chromium) => {
     await server(page, 's5').waitFor({ state: 'detached' });
     await server(page, 's1', 'Down').waitFor();
     expect(await notice.count()).toBe(0);
+
+    await runCommand(page, '5 servers');
+    await notice.waitFor();
+    await runCommand(page, 'kill: s2');
+    await notice.waitFor({ state: 'detached' });
   });
 
   test('a new size says so if the scenario has an error without its actions, and Revert brings them back', async () => {

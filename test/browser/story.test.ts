@@ -234,7 +234,7 @@ suite('browser', findChromium(), (chromium) => {
     await loss.click();
     await expect.poll(() => isInView(currentSentence(page).getByText('bob gives up its session'))).toBe(true);
     await page.locator('.countdown', { hasText: 'old session' }).waitFor();
-    await page.locator('.scene-subject', { hasText: 'Only s3 is voting' }).waitFor();
+    await page.locator('.scene-subject', { hasText: 's3 is looking for a leader' }).waitFor();
   });
 
   test('a harmless fault takes one row, and a lost write opens its steps, and else its card', { tags: ['full'] }, async () => {

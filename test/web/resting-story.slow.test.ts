@@ -11,6 +11,7 @@ import type { ChartRow, SequenceChart } from '../../src/view/sequence/view-model
 import { impactText, lostSessionsText } from '../../web/text/fault-result.ts';
 import { stepText } from '../../web/text/steps.ts';
 import { rowText } from '../../web/text/story.ts';
+import { reasonsText } from '../../web/text/takeover.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { chartAtCursor } from '../../web/worker/sequence-chart.ts';
@@ -40,10 +41,11 @@ function takeoverOf(session: Session): SequenceChart {
   return chartAtCursor(session, { step: logOf(session).live.steps.findLast(({ facts }) => facts.kind === 'established')!.event }).chart!;
 }
 
-function leadOf(session: Session): string | undefined {
+function leadOf(session: Session): string {
   const past = { rows: listStoryRows(frameAt(session, NOTHING).live.progress.rows), failedLines: [], prints: [], reached: 0 };
   const entries = listEntries({ ...past, open: findLastingExchange(past), results: [], causes: [], upcoming: [], points: [], end: null });
-  return entries.flatMap((entry) => (entry.kind === 'open' && entry.lead?.action ? rowText(entry.lead.action, null) : []))[0];
+  const { lead } = entries.find((entry) => entry.kind === 'open')!;
+  return `${rowText(lead!.action!, null)} ${reasonsText(lead!, null, takeoverOf(session).leavers)}`;
 }
 
 /** The leader, and the voters whose dots in a row are solid. */
@@ -83,7 +85,9 @@ test.for(everyNth(CASES, 7))(
     const absent = unseen.map(({ name }) => name).filter((name) => name !== `s${servers}`);
     expect(release.absent.match(/s\d+|^\d+/g) ?? []).toEqual(absent.length > 3 ? [String(absent.length)] : absent);
 
-    expect(leadOf(session)).toBe(`You ${fault === 'kill' ? 'killed' : 'isolated'} s${servers}.`);
+    // After a kill, every follower notices at once.
+    const followers = { 3: 's1 and s2' }[servers] ?? `${servers - 1} servers`;
+    expect(leadOf(session)).toMatch(fault === 'kill' ? `You killed s${servers}. ${followers} lose` : `You isolated s${servers}.`);
 
     const losers = sessionRecordOf(session.cursor.ensemble.world).expiries.map(({ client }) => client);
     const expected = session.cursor.ensemble.clients.filter(({ node }) => losers.includes(node)).map(({ name }) => name);
@@ -98,6 +102,12 @@ test.for(everyNth(CASES, 7))(
   },
 );
 
+test('the wait for syncLimit is the last thing that a chart drops', () => {
+  const forms = listForms(takeoverOf(playTo(playTo(openGroup(5, 0, 1), 3, { isolate: 'leader' }), 15)));
+  expect(forms.at(-2)!.slice(1)).toEqual(forms.at(-1));
+  expect(forms.at(-2)![0]!.detail).toMatch('syncLimit');
+});
+
 test('a killed client’s result leads to the leader’s decision', () => {
   const { live } = logOf(playTo(playTo(openGroup(3, 0, 1), 3, { kill: 'bob' }), 20));
   expect(live.steps.find(({ event }) => event === live.faults.results.at(-1)!.sessionLoss)?.facts).toMatchObject({ kind: 'expiry' });
@@ -108,13 +118,16 @@ test('a client that gives up is told with its timeout, and with the attempt that
   const { facts } = live.steps.find(({ event }) => event === live.faults.results.at(-1)!.sessionLoss)!;
 
   // Bob knows two servers, so an attempt lasts half of his timeout.
-  expect(stepText(facts, false, null)).toMatch(/4\/3 of its 10 s timeout .* It lost 5 s waiting for s3 to answer\.$/);
+  expect(stepText(facts, false, null)).toMatch(/no server for 13\.3 s\..* its 10 s timeout\. It spent 5 s trying to connect to s3,/);
 });
 
 test('a takeover names its fault and its missing observer, although observers noticed first', () => {
   const session = playTo(playTo(openGroup(3, 2, 3), 3, { kill: 'leader' }), 8);
-  expect(leadOf(session)).toBe('You killed s3.');
-  expect(listForms(takeoverOf(session)).map((form) => form.map(({ absent }) => absent).join(''))).toContain('s5 hasn’t joined yet');
+  expect(leadOf(session)).toMatch('You killed s3.');
+  expect(listForms(takeoverOf(session)).at(-1)!.at(-1)!.absent).toBe('s5 joins later');
+
+  const early = playTo(playTo(openGroup(3, 2, 3), 3, { kill: 'leader' }), 3.32);
+  expect(takeoverOf(early).rows.map(({ absent }) => absent)).toContain('s5 hasn’t joined');
 });
 
 test('an outage that a slow client prolongs says so', () => {

@@ -50,7 +50,7 @@ export function comparisonTag(comparison: VoteComparison, isShort: boolean): str
 }
 
 export const roundText = (round: number): string => `round ${round}`;
-export const loneVoterCaption = (server: string): string => `Only ${server} is voting`;
+export const loneVoterCaption = (server: string): string => `${server} is looking for a leader`;
 export const electionCaption = (round: number): string => `Election, round ${round}`;
 export const votesToWinText = (needed: number): string => `${needed} to win`;
 export const tallyLabel = (candidate: string, votes: number, voters: number): string => `${candidate} has ${votes} of ${voters} votes`;

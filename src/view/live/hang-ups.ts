@@ -5,6 +5,7 @@ import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { describeConnectionLoss } from '../../text/connection-loss.ts';
 import { describeGivingUp, describeHangUp, type HangUpCause } from '../../text/narration/client.ts';
+import { expirationTimeoutMs } from '../../zookeeper/client/client-cnxn.ts';
 import { NO_SESSION } from '../../zookeeper/server/protocol.ts';
 import type { LeaveReason } from '../../zookeeper/zab/note.ts';
 import { explainClientLoss, type ExplainedLoss } from '../causes/lost-connection.ts';
@@ -55,7 +56,8 @@ export function tellGivingUp({ connections }: EventLog, ensemble: Ensemble, note
 
   const attempt = connections.clients.get(handle.node)?.longestAttempt ?? null;
   const wait = attempt === null || attempt.durationUs < LONG_ATTEMPT_US ? null : { ...attempt, server: names.node(attempt.server) };
-  return describeGivingUp(peek(world.parts, handle.client).timeoutMs, wait);
+  const client = peek(world.parts, handle.client);
+  return describeGivingUp({ timeoutMs: client.timeoutMs, limitMs: expirationTimeoutMs(client) }, wait);
 }
 
 function findSharedCause({ reason, departure }: ExplainedLoss): HangUpCause | null {

@@ -10,10 +10,9 @@ export function listForms({ rows, merged }: Pick<SequenceChart, 'rows' | 'merged
 
   const withLongWaits = dropWaits(merged.handshakes, LONG_WAIT_US);
   const bare = withLongWaits.map(dropGloss);
-  const withoutWaits = dropWaits(bare, Infinity);
-  const forms = [rows, merged.votes, merged.handshakes, withLongWaits, bare, withoutWaits];
-  const shorter = forms.filter((form, i) => form === bare || form.length < (forms[i - 1]?.length ?? Infinity));
-  return [...shorter, withoutWaits.map((row) => (row.kind === 'quorum' ? { ...row, detail: '' } : row))];
+  const barest = bare.map((row) => (row.kind === 'quorum' ? { ...row, detail: '' } : row));
+  const forms = [rows, merged.votes, merged.handshakes, withLongWaits, bare, barest, dropWaits(barest, Infinity)];
+  return forms.filter((form, i) => form === bare || form === barest || form.length < (forms[i - 1]?.length ?? Infinity));
 }
 
 /** What was saved during a wait moves to the row above. The heading of the stragglers' waits goes with them. */

@@ -3,9 +3,9 @@ import { FACT_TEXT, FATE_TEXT } from '../../text/sequence-rows.ts';
 import { timeSpanText } from '../../text/time.ts';
 import { roleAt } from '../facts/processes.ts';
 import { isRead, type Message } from '../record/transcript.ts';
+import { describeAbsent, listLeavers } from './bystanders.ts';
 import { describeDelay, isLate } from './delays.ts';
 import { exchangeUpTo, notesOfType, type ChartSource, type Exchange } from './exchange.ts';
-import { isHello } from './handshake-rows.ts';
 import { joinAccount } from './join-account.ts';
 import { chartLines, cutsAt, type ChartLine } from './lines.ts';
 import { mergeHandshakes, mergeVotes } from './merged-rows.ts';
@@ -75,6 +75,8 @@ export interface SequenceChart {
   readonly isPast: boolean;
   /** Whether it's a takeover whose end isn't known, or isn't to be told yet. */
   readonly isUndecided: boolean;
+  /** The followers that have lost their connections to the old leader, up to the cursor. */
+  readonly leavers: readonly string[];
   readonly lines: readonly ChartLine[];
   readonly rows: readonly ChartRow[];
   /** What a finished takeover's or rejoin's shorter forms are made of: its rows with the votes merged, and then with the handshakes too. */
@@ -114,7 +116,7 @@ export function sequenceChart(whole: Exchange, source: ChartSource, unfolded: re
   const merged = canMerge ? placeMergedRows(account.rows, frame, source) : null;
 
   const { title, summary, isUndecided = false } = account;
-  return { kind, event, at, title, summary, isPast, isUndecided, lines, rows, merged };
+  return { kind, event, at, title, summary, isPast, isUndecided, leavers: listLeavers(exchange, source), lines, rows, merged };
 }
 
 function placeMergedRows(rows: readonly Row[], frame: ChartFrame, source: ChartSource): SequenceChart['merged'] {
@@ -166,7 +168,7 @@ function placeRows(listed: readonly ListedRow[], frame: ChartFrame, source: Char
       fold: row.fold,
       tense: i > current ? 'future' : reached,
       trouble: describeTrouble(row, source),
-      absent: row === release ? describeAbsent(frame, row, source) : '',
+      absent: row === release ? describeAbsent(exchange, lines, source) : '',
       took: row.kind === 'phase' ? timeSpanText(row.durationUs) : describeDelay(row, source),
       saves: saves.get(i) ?? [],
       arrows: placeArrows(row, lineOf, i > current ? horizon.event : cursor.event, source),
@@ -175,18 +177,6 @@ function placeRows(listed: readonly ListedRow[], frame: ChartFrame, source: Char
       barrier: findBarrier(lines, shownEvent(row), source),
     };
   });
-}
-
-/** A server that misses a takeover rejoins in an exchange of its own. The lines show which are down, paused, or cut off. */
-function describeAbsent({ exchange, lines }: ChartFrame, { event }: Row, source: ChartSource): string {
-  const [leader] = notesOfType(exchange, 'established');
-  if (exchange.kind !== 'takeover' || leader === undefined) return '';
-
-  const isCut = cutsAt(source, event);
-  const learners = new Set(exchange.messages.filter(isHello).map(({ from }) => from));
-  const running = lines.flatMap(({ role, nodes }) => (role === 'server' || role === 'observer' ? nodes : []));
-  const absent = running.filter((node) => !learners.has(node) && !isCut(leader.node, node));
-  return absent.length === 0 ? '' : FACT_TEXT.absent(absent.map(source.names.node));
 }
 
 /** Returns the saves below each row, by its index. A history that's saved in several steps has the last one's mark. */

@@ -42,7 +42,7 @@ export function OpenRow({ open, row, lead, list, children }: Props): ReactElemen
 
   return (
     <li className="story-row story-open" data-present data-lasting={!open.isAtCursor || undefined}>
-      {lead !== null && <Lead lead={lead} />}
+      {lead !== null && <Lead lead={lead} leavers={chart?.leavers ?? []} />}
       <button
         type="button"
         className="story-summary"
@@ -68,14 +68,14 @@ export function OpenRow({ open, row, lead, list, children }: Props): ReactElemen
 }
 
 /** A click goes to where it all began. */
-function Lead({ lead }: { readonly lead: TakeoverLead }): ReactElement {
+function Lead({ lead, leavers }: { readonly lead: TakeoverLead; readonly leavers: readonly string[] }): ReactElement {
   const run = useStore((state) => state.run);
   const first = lead.action ?? lead.reasons[0];
   if (first === undefined) return <div className="story-reasons" />;
 
   return (
     <button type="button" className="story-reasons" tabIndex={-1} onClick={() => goToStep(first.quoted.event)}>
-      {lead.action !== null && <b>{rowText(lead.action, run)}</b>} {reasonsText(lead, run)}
+      {lead.action !== null && <b>{rowText(lead.action, run)}</b>} {reasonsText(lead, run, leavers)}
     </button>
   );
 }
