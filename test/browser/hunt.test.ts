@@ -231,6 +231,8 @@ suite('browser', findChromium(), (chromium) => {
       .filter({ hasText: /Minimizing: .* after [1-9]/ })
       .getByRole('heading', { name: 'A write was lost' })
       .waitFor();
+    const [early] = await Promise.all([page.waitForEvent('download'), found.getByRole('button', { name: 'Save', exact: true }).click()]);
+    expect(readFileSync(await early.path(), 'utf8')).toMatch(/^name: "A write was lost"$/m);
     await found.getByRole('button', { name: 'Stop minimizing' }).click();
     await found.locator('.bug-violation .bug-picture .scene').waitFor();
     await found.getByText(/extended a broken rule/).waitFor();

@@ -19,12 +19,13 @@ export function Counterexample({ card, preset }: { readonly card: Counterexample
   const { found, refined, progress, explained } = card;
   const { property, mutation, mutations, seed, repro } = refined;
   const explanation = explained?.explanation;
-  const text = explanation === undefined ? repro : withTitle(repro, explanation.headline);
+  const title = explanation?.headline ?? harmHeading(harmLevelOf(refined), [refined]);
+  const text = withTitle(repro, title);
 
   return (
     <li className="hunt-card counterexample" aria-label={HUNT_TEXT.card(seed)}>
       <div>
-        <h2>{explanation?.headline ?? harmHeading(harmLevelOf(refined), [refined])}</h2>
+        <h2>{title}</h2>
         {mutations.map((id, i) => (
           <p key={id}>
             {i === 0 ? HUNT_TEXT.causedBy : HUNT_TEXT.togetherWith} <BugName id={id} />
