@@ -1,7 +1,7 @@
 /** Compares one measurement across the settings, and says how far the seeds support that. Two settings are compared only if they differ in one variable. */
 import { formatCount, joinWithAnd, pluralize } from '../base/english.ts';
 import { isUnrepresentative } from '../measurements/limits.ts';
-import { formatMeasurement, hasAmount, withNotes } from '../text/measurements.ts';
+import { formatAmount, formatMeasurement, hasAmount, withNotes } from '../text/measurements.ts';
 import { describeSettings, describeValues, emphasize, type Sentence } from './describe-runs.ts';
 import { settingAt, type Experiment } from './experiment.ts';
 import { listKnownCauses } from './outcome.ts';
@@ -51,8 +51,9 @@ export function rankSettings({ rows, runs: all }: Summary, name: string): Measur
 }
 
 /** A table says that a wait ended `not within 60.0 s`, but a sentence says that its time is `over 60.0 s`. */
-function medianText({ median }: Spread): string {
-  return formatMeasurement(median.measured).replace(/^not within/, 'over');
+function medianText({ median: { measured } }: Spread): string {
+  const { kind, unit, value, atLeast } = measured;
+  return kind === 'wait' && value === null && atLeast !== undefined ? `over ${formatAmount(unit, atLeast)}` : formatMeasurement(measured);
 }
 
 function describeMedians(experiment: Experiment, ranked: readonly MeasuredSetting[], subject: string): Sentence {

@@ -68,6 +68,14 @@ test.for(everyNth(CASES, 7))(
     const { faults, steps } = logOf(session).live;
     const result = faults.results.at(-1)!;
     expect(shortest[1]!.detail).toMatch(new RegExp(`^${result.elected!.name} wins: .*(?:zxid|ID)$`));
+
+    // The candidates' votes for themselves say whose logs differed.
+    const ballots = logOf(session).transcript.flatMap((each) => {
+      const vote = 'packet' in each && each.at > second * 1e6 && each.packet.type === 'NOTIFICATION' ? each.packet : null;
+      return vote?.state === 'LOOKING' && 'from' in each && vote.leader === each.from + 1 && vote.leader < servers ? vote.zxid : [];
+    });
+    if (new Set(ballots).size === 1) expect(shortest[1]!.detail).toMatch(/same zxid, highest ID$/);
+
     expect(layOutSequence(chart.lines, 360).width).toBeLessThanOrEqual(180);
     expect(chart.lines).toHaveLength(servers + observers);
 
@@ -86,7 +94,7 @@ test.for(everyNth(CASES, 7))(
     expect(release.absent.match(/s\d+|^\d+/g) ?? []).toEqual(absent.length > 3 ? [String(absent.length)] : absent);
 
     // After a kill, every follower notices at once.
-    const followers = { 3: 's1 and s2' }[servers] ?? `${servers - 1} servers`;
+    const followers = { 3: 's1 and s2' }[servers] ?? `${servers - 1} followers`;
     expect(leadOf(session)).toMatch(fault === 'kill' ? `You killed s${servers}. ${followers} lose` : `You isolated s${servers}.`);
 
     const losers = sessionRecordOf(session.cursor.ensemble.world).expiries.map(({ client }) => client);
@@ -118,7 +126,7 @@ test('a client that gives up is told with its timeout, and with the attempt that
   const { facts } = live.steps.find(({ event }) => event === live.faults.results.at(-1)!.sessionLoss)!;
 
   // Bob knows two servers, so an attempt lasts half of his timeout.
-  expect(stepText(facts, false, null)).toMatch(/no server for 13\.3 s\..* its 10 s timeout\. It spent 5 s trying to connect to s3,/);
+  expect(stepText(facts, false, null)).toMatch(/its 10 s timeout, or 13\.3 s\. It spent 5 s trying to connect to s3,/);
 });
 
 test('a takeover names its fault and its missing observer, although observers noticed first', () => {
@@ -148,6 +156,14 @@ test('a winner with the newest log isn’t said to win by its ID', () => {
       .at(-1)!
       .find(({ fold }) => fold === 'summary')!.detail,
   ).toMatch(/wins: newest zxid$/);
+});
+
+test.for([2.416, 2.536])('a stale answer for the old leader isn’t a rival, after a kill at %f s', (second) => {
+  const session = playTo(playTo(openGroup(9, 2, 1), second, { kill: 'leader' }), 3.6);
+  const chart = takeoverOf(session);
+  const { detail, arrows } = listForms(chart).at(-1)![1]!;
+  expect(detail).toBe('s8 wins: same zxid, highest ID');
+  expect(arrows.map(({ from }) => chart.lines[from]!.role)).not.toContain('observer');
 });
 
 test('the shortest form keeps the failed attempts, and only they may fold', () => {

@@ -156,7 +156,7 @@ test.each([false, true])('a client that gives up names its releases, unless it u
   pressToEnd(session);
 
   const sentences = activeBranch(session).eventLog.live.steps.flatMap(({ facts }) => (facts.kind === 'event' ? facts.sentence : []));
-  expect(sentences.find((sentence) => sentence.includes('gives up'))).toMatch(curator ? /a full timeout/ : /since 3\.9\.3: 4\/3/);
+  expect(sentences.find((sentence) => sentence.includes('gives up'))).toMatch(curator ? /a full timeout/ : /3\.9\.3, the limit is 4\/3/);
 });
 
 test('the end says when simple timing hides a timeout', () => {

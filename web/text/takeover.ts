@@ -52,7 +52,7 @@ function departureText(
     ...(dropped.length === 0 ? [] : [`drop${s} ${listText(clientsOf(dropped), 'client')}`]),
     `start${s} an election`,
   ];
-  return `${listText(servers, 'server')} ${joinWithAnd(clauses)}.`;
+  return `${listText(servers, 'follower')} ${joinWithAnd(clauses)}.`;
 }
 
 function lossesText(losses: readonly [HangUp, ...HangUp[]]): string {

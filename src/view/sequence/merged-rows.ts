@@ -92,8 +92,16 @@ function findOutcome(
   if (!hasQuorum) return { outcome: MERGED_TEXT.settles(names.node(elected.node), names.server(leader)), messages: votes };
 
   const node = ensemble.servers.find(({ sid }) => sid === leader)?.node;
-  const received = votes.filter((vote) => vote.to === node && isRead(vote, end) && castVote(vote) !== null);
-  const known = [...votes.filter(({ from }) => from === node), ...received].flatMap((vote) => castVote(vote) ?? []);
+  const sent = votes.filter(({ from }) => from === node);
+
+  // An answer from an earlier round may still be for the old leader. A candidate's vote for itself shows its log in any round.
+  const round = Math.max(...sent.map((vote) => castVote(vote)?.electionEpoch ?? 0));
+  const isCounted = (message: Message): boolean => {
+    const [vote, sender] = [castVote(message), ensemble.servers.find((server) => server.node === message.from)];
+    return vote !== null && sender?.learnerType !== 'OBSERVER' && (vote.electionEpoch === round || vote.leader === sender?.sid);
+  };
+  const received = votes.filter((vote) => vote.to === node && isRead(vote, end) && isCounted(vote));
+  const known = [...sent.filter(isCounted), ...received].flatMap((vote) => castVote(vote) ?? []);
   const latest = new Map(known.map((vote) => [vote.leader, vote]));
 
   const winning = latest.get(leader);
