@@ -140,7 +140,8 @@ suite('browser', findChromium(), (chromium) => {
       await page.reload();
       await retype('return count > 0;');
       await page.getByRole('heading', { name: 'Your change can lose a write' }).waitFor();
-      await page.getByRole('heading', { name: /write .*was lost/ }).waitFor();
+      // A link is withdrawn whenever the counterexample changes, so this waits for its final title.
+      await page.getByRole('heading', { name: 'A committed write was lost' }).waitFor();
       await page.getByRole('button', { name: 'Copy link' }).click();
       const link = await page.getByRole('textbox', { name: 'Link', exact: true }).inputValue();
       expect(await accessibilityViolations(page)).toEqual([]);
