@@ -63,7 +63,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('article').getByRole('link').first().click();
     await expectFound('A transaction ID');
     await runCommand(page, 'single system image', /^Single system image/);
-    await expectFound('never sees older data');
+    await expectFound('never have older data');
     await runCommand(page, 'A server stops serving clients', /^A server stops serving clients/);
     await expectFound('A server stops serving clients');
   });

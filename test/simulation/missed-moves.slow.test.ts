@@ -29,7 +29,10 @@ test('a move gets a warning exactly if its client ends on another server', () =>
   const servers = new Set<string>();
   for (let seed = 1; seed <= repeats(200, 12); seed++) {
     const { server, warnings } = play(`delay: { type: COMMIT, to: s1, by: ${(seed % 4) * 700 + 1}us }, alice: create /a, ${MOVE}`, seed);
-    expect(warnings, `seed ${seed}`).toEqual(
+
+    // Now and then, the delay catches the session's own COMMIT, which has a warning of its own.
+    const aboutMove = warnings.filter((warning) => !warning.startsWith('"delay:'));
+    expect(aboutMove, `seed ${seed}`).toEqual(
       server === 's1' ? [] : [expect.stringContaining('ended on another server, because s1 was behind')],
     );
     servers.add(server === 's1' ? 'named' : 'other');
